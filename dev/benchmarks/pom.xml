@@ -13,6 +13,7 @@
 
   <properties>
     <bucket4j.version>8.17.0</bucket4j.version>
+    <glide.version>2.3.1</glide.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lettuce.version>7.8.0.RELEASE</lettuce.version>
     <netty.version>4.2.16.Final</netty.version>
@@ -65,6 +66,12 @@
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
       <version>${lettuce.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.valkey</groupId>
+      <artifactId>valkey-glide</artifactId>
+      <version>${glide.version}</version>
+      <classifier>linux-x86_64</classifier>
     </dependency>
     <!-- Makes the certificate of a server with TLS. -->
     <dependency>

@@ -39,22 +39,20 @@ bench_sidecar() {
     io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar/target/sidecar.jar" "${nginx[@]}" "$@"
 }
 
-# Policies and RedisClusters need an embedded Kubernetes, and are measured only where they are asked for.
 bench_size() {
-  case "$*" in
-    "--only policies") bench_inside policies.PoliciesBenchmark --only start --policies 5000 --heap 320m ;;
-    "--only clusters") ensure_tools && ensure_redis_exporter && bench_inside rediscluster.IdleBenchmark --sizes 20,100,200 ;;
-    *)
-      ensure_tools
-      rm -rf "$ROOT/dev/benchmarks/target/lib"
-      progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar -am
-      BENCH=$(mktemp -d "$STATE/bench.XXXXXX")
-      CLUSTER_PID=
-      trap stop_bench EXIT
-      "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
-        io.redtier.benchmarks.size.SizeBenchmark --sidecar "$ROOT/sidecar/target/sidecar.jar" --directory "$BENCH" "$@"
-      ;;
-  esac
+  local options=()
+  while [ $# -gt 0 ]; do
+    case "$1 ${2:-}" in
+      "--only names" | "--only jobs" | "--only keys" | "--only responses" | "--only policies" | "--only clusters") ;;
+      *) is_output "bench size" "$1" "${2:-}" \
+        || usage_error "bench size: '$1 ${2:-}'; write --only with names, jobs, keys, responses, policies or clusters, --json FILE or --page FILE" ;;
+    esac
+    options+=("$1" "$2")
+    shift 2
+  done
+  [[ " ${options[*]} " != *" --only "* || " ${options[*]} " != *" --page "* ]] \
+    || usage_error "bench size: --page would lose the figures of the other parts; leave out --only"
+  bench_inside size.SizeBenchmark "${options[@]}"
 }
 
 # is_output COMMAND OPTION FILE: whether this says where figures go; ends the command if there is no such place.

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,7 +63,7 @@ public final class Bench implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, ExecutionException {
         if (from != null) {
             Path raw = Report.rawOf(from);
             return show(Report.read(from), Files.exists(raw) ? Files.readString(raw) : "");
@@ -81,7 +82,7 @@ public final class Bench implements Callable<Integer> {
         return 0;
     }
 
-    private Report measure() throws IOException {
+    private Report measure() throws IOException, ExecutionException {
         Effort effort = quick ? Effort.QUICK : Effort.FULL;
         Report report = new Report(System.out);
         try (RedisProcess redis = new RedisProcess()) {

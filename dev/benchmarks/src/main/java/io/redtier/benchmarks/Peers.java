@@ -1,5 +1,8 @@
 package io.redtier.benchmarks;
 
+import glide.api.GlideClient;
+import glide.api.models.configuration.GlideClientConfiguration;
+import glide.api.models.configuration.NodeAddress;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -10,6 +13,8 @@ import redis.clients.jedis.RedisClient;
 
 /** The clients that others are measured through, with as many connections as ours. */
 public final class Peers {
+    private static final int PATIENCE_MILLIS = 5_000;
+
     private Peers() {}
 
     /** A pooled Jedis client, set up as the library sets up its own. */
@@ -25,9 +30,22 @@ public final class Peers {
         pool.setJmxEnabled(false);
         return RedisClient.builder()
                 .hostAndPort(address)
-                .clientConfig(config.resp2().socketTimeoutMillis(5_000).build())
+                .clientConfig(
+                        config.resp2().socketTimeoutMillis(PATIENCE_MILLIS).build())
                 .poolConfig(pool)
                 .build();
+    }
+
+    /** Valkey GLIDE, whose threads share one connection, with its defaults but for as much patience as Jedis has. */
+    public static GlideClient glide(RedisProcess redis) {
+        return GlideClient.createClient(GlideClientConfiguration.builder()
+                        .address(NodeAddress.builder()
+                                .host(redis.host())
+                                .port(redis.port())
+                                .build())
+                        .requestTimeout(PATIENCE_MILLIS)
+                        .build())
+                .join();
     }
 
     /** Redisson with its defaults but for the size of its pool. */

@@ -39,6 +39,15 @@ public final class Processes implements AutoCloseable {
         }
     }
 
+    /** Most memory that a process has had at a time, MiB. */
+    public static double peakMebibytes(long pid) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
+                .filter(line -> line.startsWith("VmHWM:"))
+                .mapToDouble(line -> Double.parseDouble(line.replaceAll("[^0-9]", "")) / 1024)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
     /**
      * Starts a program and waits until it accepts connections.
      *

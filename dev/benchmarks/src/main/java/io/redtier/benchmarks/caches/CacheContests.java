@@ -1,6 +1,7 @@
 package io.redtier.benchmarks.caches;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import glide.api.GlideClient;
 import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.Pause;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import redis.clients.jedis.RedisClient;
 
 /** Cache hits against a bare GET with the same decoding and against Caffeine, and bulk calls against calls one by one. */
@@ -26,6 +28,7 @@ public final class CacheContests {
     private static final int CONNECTIONS = 64;
     private static final String GET = "GET and the same decoding";
     private static final String LETTUCE = "the same through Lettuce";
+    private static final String GLIDE = "the same through Valkey GLIDE";
 
     private final RedisProcess redis;
     private final Effort effort;
@@ -38,7 +41,7 @@ public final class CacheContests {
     }
 
     /** Runs those whose name contains {@code part}: all for an empty one. */
-    public void run(String part) throws IOException {
+    public void run(String part) throws IOException, ExecutionException {
         for (int threads : new int[] {1, 16, 64, 400}) {
             if (("cache-hit-" + threads).contains(part)) {
                 hit(threads);
@@ -123,23 +126,26 @@ public final class CacheContests {
         }
     }
 
-    private void hit(int threads) throws IOException {
+    private void hit(int threads) throws IOException, ExecutionException {
         redis.empty();
         int connections = Math.min(threads, CONNECTIONS);
         try (RedisClient jedis = Peers.jedis(redis, connections);
                 SharedLettuce lettuce = new SharedLettuce(redis);
+                GlideClient glide = Peers.glide(redis);
                 Redtier redtier = Policies.redtier(redis, connections, Map.of());
                 Redtier notShared = Policies.redtier(redis, connections, Map.of(), false)) {
             CacheHits hits = new CacheHits(jedis, redtier);
             Contest contest = new Contest("Cache hit, 10 000 keys", threads)
                     .with(GET, hits.get(jedis))
                     .with(LETTUCE, hits.get(lettuce.commands()))
+                    .with(GLIDE, hits.get(glide))
                     .with("Redtier", hits.hit(redtier))
                     .with("Redtier, not shared", hits.hit(notShared))
                     .run(effort);
             report.raw(contest);
             report.add("cache-hit", contest, "Redtier", GET, threads >= CONNECTIONS ? 2.0 : 1.0);
             report.add("cache-hit", contest, "Redtier", LETTUCE, threads == CONNECTIONS ? 3.0 : 1.0);
+            report.add("cache-hit", contest, "Redtier", GLIDE, 1.0);
             report.add("cache-hit-per-connection", contest, "Redtier, not shared", GET, 0.95);
         }
     }

@@ -1,6 +1,8 @@
 package io.redtier.benchmarks.caches;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import glide.api.GlideClient;
+import glide.api.models.GlideString;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.redtier.benchmarks.Load.Operation;
 import io.redtier.runtime.Cache;
@@ -50,6 +52,11 @@ public final class CacheHits {
     /** The same through Lettuce. */
     Operation get(RedisCommands<byte[], byte[]> lettuce) {
         return i -> JSON.readValue(lettuce.get(keys[i]), Product.class);
+    }
+
+    /** The same through GLIDE. */
+    Operation get(GlideClient glide) {
+        return i -> JSON.readValue(glide.get(GlideString.of(keys[i])).get().getBytes(), Product.class);
     }
 
     /** A cache hit of the library. */

@@ -37,8 +37,8 @@ final class Instances implements AutoCloseable {
      * @param hosts the file in which this JVM looks up host names
      */
     Instances(KubernetesClient client, int policy, int count, Path directory, Path hosts) throws IOException {
-        String namespace = Population.namespace(policy);
-        String published = "deployment-" + Population.workload(policy) + "-redtier";
+        String namespace = ManyPolicies.namespace(policy);
+        String published = "deployment-" + ManyPolicies.workload(policy) + "-redtier";
         PolicyDocument document = PolicyDocuments.read(client.configMaps()
                 .inNamespace(namespace)
                 .withName(published)

@@ -1,10 +1,9 @@
 package io.redtier.benchmarks.policies;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Figures;
-import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.benchmarks.operator.ObservedGenerations;
+import io.redtier.benchmarks.operator.OperatorProcess;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,14 +24,10 @@ import picocli.CommandLine.Option;
 /** {@code ./redtier bench policies}: what thousands of policies cost, and how soon a change is in force in every instance. */
 @Command(name = "policies-benchmark")
 public final class PoliciesBenchmark implements Callable<Integer> {
-    private static final int LIMIT_SECONDS = 600;
-    private static final int PAUSE_MILLIS = 50;
     private static final int IDLE_SECONDS = 60;
     private static final int SINGLE_CHANGES = 10;
     /** In periods: fifty RedisClusters would have machines of their own, and these take more than one processor for probes. */
     private static final int PROBE_PATIENCE = 10;
-    /** After this long without a write the operator has nothing more to do. */
-    private static final int QUIET_SECONDS = 8;
 
     @Option(names = "--root", required = true, description = "The checkout, built.")
     private Path root;
@@ -50,9 +44,6 @@ public final class PoliciesBenchmark implements Callable<Integer> {
     @Option(names = "--policies", defaultValue = "2000")
     private int policies;
 
-    @Option(names = "--heap", description = "The operator's, as for -Xmx. Default: the chart's.")
-    private String heap;
-
     @Option(names = "--instances", defaultValue = "20")
     private int instances;
 
@@ -65,8 +56,8 @@ public final class PoliciesBenchmark implements Callable<Integer> {
     private final Map<Part, List<Figure>> parts = new EnumMap<>(Part.class);
     private Part measured;
     private OperatorProcess operator;
-    private Population population;
-    private PolicyStatuses statuses;
+    private ManyPolicies population;
+    private ObservedGenerations statuses;
 
     public static void main(String[] arguments) {
         Figures.main(new PoliciesBenchmark(), arguments);
@@ -81,27 +72,16 @@ public final class PoliciesBenchmark implements Callable<Integer> {
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         // Fails now if there is no place for the figures, not after ten minutes.
         String before = page == null ? "" : filled(Files.readString(page), machine);
-        JsonNode chart = new YAMLMapper()
-                .readTree(root.resolve("helm/redtier/values.yaml").toFile());
-        try (EmbeddedCluster kubernetes = EmbeddedCluster.builder()
-                        .directory(directory.resolve("cluster"))
-                        .crds(root.resolve("crds"))
-                        .probePatience(PROBE_PATIENCE)
-                        .start();
-                OperatorProcess process = new OperatorProcess(
-                        kubernetes,
-                        root.resolve("operator/target/quarkus-app/quarkus-run.jar"),
-                        javaOptions(chart),
-                        directory.resolve("operator.log"));
-                PolicyStatuses seen = new PolicyStatuses(kubernetes.client())) {
+        try (OperatorProcess process = new OperatorProcess(root, directory, PROBE_PATIENCE);
+                ObservedGenerations seen =
+                        new ObservedGenerations(process.kubernetes().client(), ManyPolicies.KINDS)) {
             operator = process;
             statuses = seen;
-            population = new Population(kubernetes.client());
+            population = new ManyPolicies(operator);
             operator.start();
-            population.createClusters(policies);
-            await("all RedisClusters are Ready", population::areClustersReady);
+            population.prepare(policies);
             if (only == Part.changes) {
-                population.createPolicies(0, policies);
+                population.create(0, policies);
                 awaitCurrent("all policies are reconciled");
             } else {
                 begin(Part.start);
@@ -111,8 +91,8 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             if (only != Part.start) {
                 begin(Part.changes);
                 singleChanges();
-                try (Instances running = instances(kubernetes)) {
-                    await("all instances are connected", running::areConnected);
+                try (Instances running = instances()) {
+                    operator.await("all instances are connected", running::areConnected);
                     effect(running);
                     invalid(running);
                 }
@@ -123,11 +103,6 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             Files.writeString(page, filled(before, machine));
         }
         return 0;
-    }
-
-    private String javaOptions(JsonNode chart) {
-        String options = chart.path("javaOptions").asText();
-        return heap == null ? options : options.replaceFirst("-Xmx\\S+", "-Xmx" + heap);
     }
 
     /** The page with the figures so far. */
@@ -149,13 +124,13 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         int known = 0;
         List<Double> spreads = new ArrayList<>();
         for (int size : List.of(policies / 4, policies / 2, policies)) {
-            population.createPolicies(known, size);
+            population.create(known, size);
             known = size;
             awaitCurrent(size + " policies are reconciled");
-            awaitQuiet();
+            operator.awaitQuiet();
             operator.stop();
             population.change(0, size, 1000 + size);
-            await("the changes are seen", () -> statuses.behind() == size);
+            operator.await("the changes are seen", () -> statuses.behind() == size);
             statuses.reset();
             long begin = System.nanoTime();
             operator.start();
@@ -172,31 +147,35 @@ public final class PoliciesBenchmark implements Callable<Integer> {
     }
 
     private void idle() throws Exception {
-        awaitQuiet();
+        operator.awaitQuiet();
         long before = operator.writes();
         Thread.sleep(TimeUnit.SECONDS.toMillis(IDLE_SECONDS));
         add(new Figure("API writes in %s s at rest".formatted(IDLE_SECONDS), operator.writes() - before, "", 0));
-        // The goal is the chart's limit, for the heap that the chart gives it.
-        add(new Figure("resident memory", operator.residentMebibytes(), "MiB", heap == null ? 384.0 : null, false));
+        // The goal is the chart's limit.
+        add(new Figure("resident memory, the most", operator.peakMebibytes(), "MiB", 384));
     }
 
     private void singleChanges() throws Exception {
         long most = 0;
-        awaitQuiet();
+        operator.awaitQuiet();
         for (int i = 0; i < SINGLE_CHANGES; i++) {
             long before = operator.writes();
-            population.change((policies / 2 + 1 + i * Population.POLICIES_PER_WORKLOAD) % policies, 5000 + i);
+            population.change((policies / 2 + 1 + i * ManyPolicies.POLICIES_PER_WORKLOAD) % policies, 5000 + i);
             awaitCurrent("a changed policy is reconciled");
-            awaitQuiet();
+            operator.awaitQuiet();
             most = Math.max(most, operator.writes() - before);
         }
         add(new Figure("API writes for a changed policy, the most of " + SINGLE_CHANGES, most, "", 3));
     }
 
-    private Instances instances(EmbeddedCluster kubernetes) throws Exception {
+    private Instances instances() throws Exception {
         Path binding = Files.createDirectory(directory.resolve("binding"));
         return new Instances(
-                kubernetes.client(), 0, instances, binding, Path.of(System.getProperty("jdk.net.hosts.file")));
+                operator.kubernetes().client(),
+                0,
+                instances,
+                binding,
+                Path.of(System.getProperty("jdk.net.hosts.file")));
     }
 
     private void effect(Instances running) throws Exception {
@@ -206,7 +185,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             int limit = 2000 + i;
             millis[i] = running.millisUntil(
                     document -> document.limits()
-                                    .get(Population.entry(policy))
+                                    .get(ManyPolicies.entry(policy))
                                     .rate()
                                     .limit()
                             == limit,
@@ -224,55 +203,30 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         double[] millis = new double[SINGLE_CHANGES];
         int lost = 0;
         for (int i = 0; i < SINGLE_CHANGES; i++) {
-            await("the policy is as it was", () -> !isInConflict(policy));
+            operator.await("the policy is as it was", () -> !isInConflict(policy));
             long begin = System.nanoTime();
-            prefix(policy, Population.name(0) + ":");
-            await("the conflict is reported", () -> isInConflict(policy));
+            prefix(policy, ManyPolicies.name(0) + ":");
+            operator.await("the conflict is reported", () -> isInConflict(policy));
             millis[i] = (System.nanoTime() - begin) / 1e6;
             lost += running.generations().equals(before) ? 0 : 1;
-            prefix(policy, Population.name(policy) + ":");
+            prefix(policy, ManyPolicies.name(policy) + ":");
         }
-        awaitQuiet();
+        operator.awaitQuiet();
         lost += running.generations().equals(before) ? 0 : 1;
         add(new Figure("invalid change reported, the slowest of " + SINGLE_CHANGES, percentile(millis, 1), "ms", 2000));
         add(new Figure("invalid changes that an instance saw", lost, "", 0));
     }
 
     private boolean isInConflict(int policy) {
-        return PolicyStatuses.reason(population.resource(policy).get(), "Accepted")
-                .equals("Conflicted");
+        return population.reason(policy, "Accepted").equals("Conflicted");
     }
 
     private void prefix(int policy, String prefix) {
         population.merge(policy, "{\"spec\":{\"keyPrefix\":\"%s\"}}".formatted(prefix));
     }
 
-    private void awaitCurrent(String what) throws InterruptedException, TimeoutException, IOException {
-        await(what, () -> statuses.behind() == 0);
-    }
-
-    private void awaitQuiet() throws InterruptedException, TimeoutException, IOException {
-        long[] last = {operator.writes(), System.nanoTime()};
-        await("the operator has nothing to write", () -> {
-            if (operator.writes() != last[0]) {
-                last[0] = operator.writes();
-                last[1] = System.nanoTime();
-            }
-            return System.nanoTime() - last[1] > TimeUnit.SECONDS.toNanos(QUIET_SECONDS);
-        });
-    }
-
-    private void await(String what, BooleanSupplier condition)
-            throws InterruptedException, TimeoutException, IOException {
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            operator.keepRunning();
-            if (System.nanoTime() > limit) {
-                throw new TimeoutException("%s: not so after %s s (%s policies are behind)"
-                        .formatted(what, LIMIT_SECONDS, statuses.behind()));
-            }
-            Thread.sleep(PAUSE_MILLIS);
-        }
+    private void awaitCurrent(String what) throws TimeoutException, IOException {
+        operator.await(what, () -> statuses.behind() == 0);
     }
 
     private void add(Figure figure) {

@@ -1,18 +1,11 @@
 package io.redtier.benchmarks.rediscluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Figures;
-import io.redtier.benchmarks.policies.OperatorProcess;
-import io.redtier.devcluster.EmbeddedCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.redtier.benchmarks.operator.OperatorProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,16 +23,11 @@ public final class IdleBenchmark implements Callable<Integer> {
     private static final int WINDOW_SECONDS = 30;
     /** Each node is asked so often. */
     private static final int LOOK_SECONDS = 3;
-    /** After this long without a write the operator has nothing more to do. */
-    private static final int QUIET_SECONDS = 8;
+
+    private static final List<Integer> SIZES = List.of(10, 25, 50);
 
     /** These RedisClusters have one node each. */
     private static final int EXPORTERS = 4;
-
-    private static final String NAMESPACE = "bench-idle";
-    private static final String STANDALONE = "mode: Standalone";
-    private static final String SENTINEL = "mode: Sentinel, replicas: 1, sentinel: {replicas: 1, quorum: 1}";
-    private static final String SHARDED = "mode: Cluster, shards: 3";
 
     @Option(names = "--root", required = true, description = "The checkout, built.")
     private Path root;
@@ -50,15 +38,9 @@ public final class IdleBenchmark implements Callable<Integer> {
     @Mixin
     private Figures figures;
 
-    @Option(
-            names = "--sizes",
-            split = ",",
-            defaultValue = "10,25,50",
-            description = "Three numbers of RedisClusters, rising.")
-    private List<Integer> sizes;
-
     private KubernetesClient client;
     private OperatorProcess operator;
+    private ManyClusters clusters;
 
     public static void main(String[] arguments) {
         Figures.main(new IdleBenchmark(), arguments);
@@ -66,33 +48,22 @@ public final class IdleBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        JsonNode chart = new YAMLMapper()
-                .readTree(root.resolve("helm/redtier/values.yaml").toFile());
-        try (EmbeddedCluster kubernetes = EmbeddedCluster.builder()
-                        .directory(directory.resolve("cluster"))
-                        .crds(root.resolve("crds"))
-                        .images(root.resolve("dev/demo/images.json"))
-                        .start();
-                OperatorProcess process = new OperatorProcess(
-                        kubernetes,
-                        root.resolve("operator/target/quarkus-app/quarkus-run.jar"),
-                        chart.path("javaOptions").asText(),
-                        directory.resolve("operator.log"))) {
-            client = kubernetes.client();
+        try (OperatorProcess process = new OperatorProcess(root, directory, 1)) {
+            client = process.kubernetes().client();
             operator = process;
+            clusters = new ManyClusters(operator);
             operator.start();
-            create("apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(NAMESPACE));
+            clusters.prepare(SIZES.get(2));
             List<Double> cpu = new ArrayList<>();
             int known = 0;
-            for (int size : sizes) {
-                for (; known < size; known++) {
-                    create(known);
-                }
+            for (int size : SIZES) {
+                clusters.create(known, size);
+                known = size;
                 cpu.add(idle(size));
             }
             figures.add(new Figure(
                     "the same for each further one, %s to %s against %s to %s: factor"
-                            .formatted(sizes.get(1), sizes.get(2), sizes.get(0), sizes.get(1)),
+                            .formatted(SIZES.get(1), SIZES.get(2), SIZES.get(0), SIZES.get(1)),
                     slope(cpu, 1) / slope(cpu, 0),
                     "",
                     1.5));
@@ -105,8 +76,7 @@ public final class IdleBenchmark implements Callable<Integer> {
 
     /** {@return the operator's processor time with so many RedisClusters, in seconds} */
     private double idle(int size) throws Exception {
-        TestCluster.await(size + " RedisClusters are Ready", this::areReady);
-        awaitQuiet();
+        operator.awaitQuiet();
         long writes = operator.writes();
         double cpu = operator.cpuSeconds();
         Thread.sleep(TimeUnit.SECONDS.toMillis(WINDOW_SECONDS));
@@ -122,12 +92,16 @@ public final class IdleBenchmark implements Callable<Integer> {
     }
 
     private double slope(List<Double> cpu, int from) {
-        return (cpu.get(from + 1) - cpu.get(from)) / (sizes.get(from + 1) - sizes.get(from));
+        return (cpu.get(from + 1) - cpu.get(from)) / (SIZES.get(from + 1) - SIZES.get(from));
     }
 
     private void roundTrips() throws Exception {
         Map<String, Integer> byNode = new RoundTrips(operator.pid(), directory).count(WINDOW_SECONDS);
-        int pods = client.pods().inNamespace(NAMESPACE).list().getItems().size();
+        int pods = client.pods()
+                .inNamespace(ManyClusters.NAMESPACE)
+                .list()
+                .getItems()
+                .size();
         if (byNode.size() != pods) {
             throw new IllegalStateException("%s of %s nodes were asked".formatted(byNode.size(), pods));
         }
@@ -141,13 +115,10 @@ public final class IdleBenchmark implements Callable<Integer> {
     /** @param operatorSeconds its processor time for all RedisClusters in {@link #WINDOW_SECONDS} */
     private void upkeep(double operatorSeconds) throws Exception {
         for (int number = 0; number < EXPORTERS; number++) {
-            client.genericKubernetesResources("redtier.io/v1alpha1", "RedisCluster")
-                    .inNamespace(NAMESPACE)
-                    .withName("redis-" + number)
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
+            clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
         }
-        TestCluster.await(EXPORTERS + " exporters are ready", () -> exporters().size() == EXPORTERS);
-        awaitQuiet();
+        operator.await(EXPORTERS + " exporters are ready", () -> exporters().size() == EXPORTERS);
+        operator.awaitQuiet();
         int nodes = pods("redis").size() + pods("sentinel").size();
         Upkeep.Times times = new Upkeep(exporters()).measure(WINDOW_SECONDS);
         System.out.printf(
@@ -166,50 +137,9 @@ public final class IdleBenchmark implements Callable<Integer> {
 
     private List<Pod> pods(String component) {
         return client.pods()
-                .inNamespace(NAMESPACE)
+                .inNamespace(ManyClusters.NAMESPACE)
                 .withLabel("redtier.io/component", component)
                 .list()
                 .getItems();
-    }
-
-    /** Of ten, eight have one node, one has a replica and a sentinel, and one has three shards. */
-    private void create(int number) {
-        int kind = number % 10;
-        create("""
-                apiVersion: redtier.io/v1alpha1
-                kind: RedisCluster
-                metadata: {namespace: %s, name: redis-%s}
-                spec: {%s, version: "7.0", memory: {maxMemory: 64Mi, policy: noeviction}}
-                """.formatted(NAMESPACE, number, kind == 4 ? SENTINEL : kind == 9 ? SHARDED : STANDALONE));
-    }
-
-    private void create(String yaml) {
-        client.resource(yaml).create();
-    }
-
-    private boolean areReady() {
-        try {
-            operator.keepRunning();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return client
-                .genericKubernetesResources("redtier.io/v1alpha1", "RedisCluster")
-                .inNamespace(NAMESPACE)
-                .list()
-                .getItems()
-                .stream()
-                .allMatch(cluster -> "Ready".equals(cluster.get("status", "phase")));
-    }
-
-    private void awaitQuiet() throws Exception {
-        long[] last = {operator.writes(), System.nanoTime()};
-        TestCluster.await("the operator has nothing to write", () -> {
-            if (operator.writes() != last[0]) {
-                last[0] = operator.writes();
-                last[1] = System.nanoTime();
-            }
-            return System.nanoTime() - last[1] > TimeUnit.SECONDS.toNanos(QUIET_SECONDS);
-        });
     }
 }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
+import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.figures.Growth;
 import io.redtier.benchmarks.sidecar.Servers.Server;
@@ -59,7 +60,11 @@ public final class LargeResponses {
                 found.accept(Growth.time(SIZE, "through the sidecar, per MB", contest, MEGABYTES / 10.0, MEGABYTES));
             }
             found.accept(Growth.of(
-                    SIZE, "peak memory of the sidecar", Servers.peakMemory(one), Servers.peakMemory(other), "MiB"));
+                    SIZE,
+                    "peak memory of the sidecar",
+                    Processes.peakMebibytes(one.pid()),
+                    Processes.peakMebibytes(other.pid()),
+                    "MiB"));
         } finally {
             origin.stop(0);
             threads.shutdownNow();

@@ -147,15 +147,6 @@ final class Servers implements AutoCloseable {
         return new Server(port, processes.start(name, answers, environment, command));
     }
 
-    /** Most memory that a process has had at a time, MiB. */
-    static double peakMemory(Server server) throws IOException {
-        return Files.readAllLines(Path.of("/proc/" + server.pid() + "/status")).stream()
-                .filter(line -> line.startsWith("VmHWM:"))
-                .mapToDouble(line -> Double.parseDouble(line.replaceAll("[^0-9]", "")) / 1024)
-                .findFirst()
-                .orElse(Double.NaN);
-    }
-
     @Override
     public void close() {
         processes.close();

@@ -5,6 +5,7 @@ import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
 import io.redtier.benchmarks.Load;
 import io.redtier.benchmarks.Page;
+import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
 import io.redtier.benchmarks.sidecar.Servers.Server;
@@ -166,7 +167,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
     }
 
     private static void memory(Report report, String name, Contest contest, Server sidecar) throws IOException {
-        double memory = Servers.peakMemory(sidecar);
+        double memory = Processes.peakMebibytes(sidecar.pid());
         report.say("  peak memory of the sidecar so far: %.0f MiB", memory);
         report.add(name, MEMORY_MIB / memory, 1.0, "160 MiB", contest, SIDECAR);
     }

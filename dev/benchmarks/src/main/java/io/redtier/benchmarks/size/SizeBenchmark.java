@@ -8,6 +8,10 @@ import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
 import io.redtier.benchmarks.figures.Figures;
 import io.redtier.benchmarks.figures.Growth;
+import io.redtier.benchmarks.operator.OperatorProcess;
+import io.redtier.benchmarks.operator.Population;
+import io.redtier.benchmarks.policies.ManyPolicies;
+import io.redtier.benchmarks.rediscluster.ManyClusters;
 import io.redtier.benchmarks.sidecar.LargeResponses;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,11 +33,18 @@ public final class SizeBenchmark implements Callable<Integer> {
     private static final String BEGIN = "<!-- figures: written by ./redtier bench size --page -->\n";
     private static final String END = "<!-- end of figures -->\n";
 
+    private static final int POLICIES = 5000;
+    private static final int CLUSTERS = 200;
+    /** In periods: hundreds of pods would have machines of their own, and their probes take more than two processors. */
+    private static final int PROBE_PATIENCE = 10;
+
     private enum Part {
         names,
         jobs,
         keys,
-        responses
+        responses,
+        policies,
+        clusters
     }
 
     @Option(names = "--only", paramLabel = "PART", description = "One of ${COMPLETION-CANDIDATES}. Default: all.")
@@ -44,8 +56,8 @@ public final class SizeBenchmark implements Callable<Integer> {
     @Option(names = "--page", paramLabel = "FILE", description = "Also write them into a page, docs/performance.md.")
     private Path page;
 
-    @Option(names = "--sidecar", required = true, hidden = true)
-    private Path sidecar;
+    @Option(names = "--root", required = true, hidden = true, description = "The checkout, built.")
+    private Path root;
 
     @Option(names = "--directory", required = true, hidden = true, description = "An empty folder.")
     private Path directory;
@@ -76,8 +88,14 @@ public final class SizeBenchmark implements Callable<Integer> {
                 LimitKeys.measure(EFFORT, this::add);
             }
             if (isWanted(Part.responses)) {
-                LargeResponses.measure(redis, directory, sidecar, EFFORT, this::add);
+                LargeResponses.measure(redis, directory, root.resolve("sidecar/target/sidecar.jar"), EFFORT, this::add);
             }
+        }
+        if (isWanted(Part.policies)) {
+            measure(ManyPolicies::new, POLICIES, "policies");
+        }
+        if (isWanted(Part.clusters)) {
+            measure(ManyClusters::new, CLUSTERS, "RedisClusters");
         }
         if (json != null) {
             new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(json.toFile(), all);
@@ -87,6 +105,13 @@ public final class SizeBenchmark implements Callable<Integer> {
                     page, Page.with(before, BEGIN, END, Report.machine(report.raw()) + ".\n\n" + Growth.table(all)));
         }
         return 0;
+    }
+
+    private void measure(Function<OperatorProcess, Population> population, int size, String what) throws Exception {
+        Path folder = Files.createDirectory(directory.resolve(what));
+        try (OperatorProcess operator = new OperatorProcess(root, folder, PROBE_PATIENCE)) {
+            ManyResources.measure(operator, population.apply(operator), size, what, this::add);
+        }
     }
 
     private boolean isWanted(Part part) {

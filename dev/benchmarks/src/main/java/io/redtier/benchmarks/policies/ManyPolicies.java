@@ -5,8 +5,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redtier.benchmarks.operator.OperatorProcess;
+import io.redtier.benchmarks.operator.Population;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,17 +20,25 @@ import java.util.function.IntConsumer;
 /**
  * Many policies: ten for each workload, caches and limits by turns, in namespaces of twenty workloads and five RedisClusters.
  */
-final class Population {
+public final class ManyPolicies implements Population {
     static final String API = "redtier.io/v1alpha1";
+    static final List<String> KINDS = List.of("CachePolicy", "RateLimitPolicy");
     static final int POLICIES_PER_WORKLOAD = 10;
     private static final int WORKLOADS_PER_NAMESPACE = 20;
     private static final int CLUSTERS_PER_NAMESPACE = 5;
     private static final int WRITERS = 4;
 
+    private final OperatorProcess operator;
     private final KubernetesClient client;
 
-    Population(KubernetesClient client) {
-        this.client = client;
+    public ManyPolicies(OperatorProcess operator) {
+        this.operator = operator;
+        this.client = operator.kubernetes().client();
+    }
+
+    @Override
+    public List<String> kinds() {
+        return KINDS;
     }
 
     static int namespaces(int policies) {
@@ -63,7 +75,8 @@ final class Population {
     }
 
     /** Namespaces with their RedisClusters. */
-    void createClusters(int policies) throws InterruptedException {
+    @Override
+    public void prepare(int policies) throws Exception {
         each(
                 0,
                 namespaces(policies),
@@ -77,16 +90,12 @@ final class Population {
                 metadata: {namespace: bench-%s, name: redis-%s}
                 spec: {mode: Standalone, version: "7.0", memory: {maxMemory: 64Mi, policy: noeviction}}
                 """.formatted(API, i / CLUSTERS_PER_NAMESPACE, i % CLUSTERS_PER_NAMESPACE)));
+        operator.awaitReadyClusters();
     }
 
-    /** Whether all RedisClusters serve. */
-    boolean areClustersReady() {
-        return client.genericKubernetesResources(API, "RedisCluster").inAnyNamespace().list().getItems().stream()
-                .allMatch(cluster -> "Ready".equals(cluster.get("status", "phase")));
-    }
-
-    /** Workloads and policies from one number to another. */
-    void createPolicies(int from, int to) throws InterruptedException {
+    /** With their workloads. */
+    @Override
+    public void create(int from, int to) throws InterruptedException {
         each(
                 from / POLICIES_PER_WORKLOAD,
                 to / POLICIES_PER_WORKLOAD,
@@ -132,8 +141,8 @@ final class Population {
         each(from, to, policy -> change(policy, value));
     }
 
-    /** Changes what a policy says. */
-    void change(int policy, int value) {
+    @Override
+    public void change(int policy, int value) {
         merge(
                 policy,
                 isLimit(policy)
@@ -146,7 +155,19 @@ final class Population {
         return resource(policy).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
-    Resource<GenericKubernetesResource> resource(int policy) {
+    /** The reason of a condition of a policy; empty if it has none. */
+    String reason(int policy, String type) {
+        List<Map<String, Object>> conditions = resource(policy).get().get("status", "conditions");
+        return conditions == null
+                ? ""
+                : conditions.stream()
+                        .filter(condition -> type.equals(condition.get("type")))
+                        .map(condition -> Objects.toString(condition.get("reason")))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private Resource<GenericKubernetesResource> resource(int policy) {
         return client.genericKubernetesResources(API, kind(policy))
                 .inNamespace(namespace(policy))
                 .withName(name(policy));

@@ -1,0 +1,120 @@
+package io.redtier.benchmarks.size;
+
+import io.redtier.benchmarks.Contest;
+import io.redtier.benchmarks.Pause;
+import io.redtier.benchmarks.figures.Growth;
+import io.redtier.benchmarks.operator.ObservedGenerations;
+import io.redtier.benchmarks.operator.OperatorProcess;
+import io.redtier.benchmarks.operator.Population;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The operator with many policies or RedisClusters. What it takes without any is subtracted: spread over ten times as many,
+ * that would hide what grows faster than they do.
+ */
+final class ManyResources {
+    private static final int REST_SECONDS = 30;
+    private static final int CHANGES = 21;
+    /** The operator is at rest then. */
+    private static final int BETWEEN_MILLIS = 200;
+
+    private static final double MILLIS = 1e3;
+    private static final double KIB = 1024;
+
+    private final OperatorProcess operator;
+    private final Population population;
+    private final ObservedGenerations observed;
+    private int value = 1000;
+
+    private ManyResources(OperatorProcess operator, Population population, ObservedGenerations observed) {
+        this.operator = operator;
+        this.population = population;
+        this.observed = observed;
+    }
+
+    /**
+     * @param startMillis  processor time of a start, after all have changed
+     * @param restMillis   processor time for a minute in which nothing happens
+     * @param heapKib      after a garbage collection
+     * @param changeMillis from a change of one to its status
+     */
+    private record Costs(double startMillis, double restMillis, double heapKib, double changeMillis) {}
+
+    /** @param what the name of many of them */
+    static void measure(OperatorProcess operator, Population population, int full, String what, Consumer<Growth> found)
+            throws Exception {
+        try (ObservedGenerations observed =
+                new ObservedGenerations(operator.kubernetes().client(), population.kinds())) {
+            ManyResources many = new ManyResources(operator, population, observed);
+            operator.start();
+            population.prepare(full);
+            Costs none = many.grow(0, 0, what);
+            Costs few = many.grow(0, full / 10, what);
+            Costs all = many.grow(full / 10, full, what);
+            Curve curve = new Curve(full + " " + what, full, none, few, all);
+            found.accept(curve.each("work of a start, each", Costs::startMillis, "ms"));
+            found.accept(curve.each("work of a minute at rest, each", Costs::restMillis, "ms"));
+            found.accept(curve.each("heap, each", Costs::heapKib, "KiB"));
+            found.accept(
+                    Growth.of(curve.size(), "a change, to its status", few.changeMillis(), all.changeMillis(), "ms"));
+        }
+    }
+
+    private record Curve(String size, int full, Costs none, Costs few, Costs all) {
+        Growth each(String cost, ToDoubleFunction<Costs> figure, String unit) {
+            double fixed = figure.applyAsDouble(none);
+            return Growth.of(
+                    size,
+                    cost,
+                    (figure.applyAsDouble(few) - fixed) / (full / 10.0),
+                    (figure.applyAsDouble(all) - fixed) / full,
+                    unit);
+        }
+    }
+
+    private Costs grow(int from, int size, String what) throws Exception {
+        population.create(from, size);
+        operator.await("all are reconciled", () -> observed.behind() == 0);
+        operator.awaitQuiet();
+        operator.stop();
+        value++;
+        for (int number = 0; number < size; number++) {
+            population.change(number, value);
+        }
+        operator.await("the changes are seen", () -> observed.behind() == size);
+        long begin = System.nanoTime();
+        operator.start();
+        operator.awaitStarted();
+        operator.await("all changes are reconciled", () -> observed.behind() == 0);
+        double seconds = (System.nanoTime() - begin) / 1e9;
+        double start = operator.cpuSeconds();
+        operator.awaitQuiet();
+        double rest = rest();
+        Costs costs =
+                new Costs(start * MILLIS, rest * MILLIS, operator.liveHeapBytes() / KIB, size == 0 ? 0 : change(size));
+        System.out.printf(
+                "  %s %s: start in %.0f s, %.1f %% of a processor at rest, %.0f MiB of heap in use, at most %.0f MiB resident%n",
+                size, what, seconds, rest / 60 * 100, costs.heapKib() / KIB, operator.peakMebibytes());
+        return costs;
+    }
+
+    /** {@return processor time for a minute, in seconds} */
+    private double rest() {
+        double before = operator.cpuSeconds();
+        Pause.millis(REST_SECONDS * 1000);
+        return (operator.cpuSeconds() - before) * 60 / REST_SECONDS;
+    }
+
+    private double change(int size) throws Exception {
+        double[] millis = new double[CHANGES];
+        for (int i = 0; i < CHANGES; i++) {
+            Pause.millis(BETWEEN_MILLIS);
+            long begin = System.nanoTime();
+            population.change(i * size / CHANGES, ++value);
+            operator.await("a change is reconciled", () -> observed.lastNanos() - begin > 0);
+            millis[i] = (observed.lastNanos() - begin) / 1e6;
+        }
+        return Contest.medianOf(millis);
+    }
+}
