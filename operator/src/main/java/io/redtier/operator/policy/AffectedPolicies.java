@@ -14,6 +14,7 @@ import io.redtier.runtime.document.Workload;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,9 +25,11 @@ import java.util.stream.Stream;
 final class AffectedPolicies {
 
     private final PolicyIndex book;
+    private final RecentResults results;
     private final Map<PolicyKind, Consumer<PolicyId>> listeners = new ConcurrentHashMap<>();
 
-    AffectedPolicies(PolicyIndex book) {
+    AffectedPolicies(PolicyIndex book, RecentResults results) {
+        this.results = results;
         this.book = book;
     }
 
@@ -82,10 +85,17 @@ final class AffectedPolicies {
     }
 
     void tell(Collection<PolicyId> ids) {
-        tell(ids.stream());
+        // For all before any is looked at, so that one publication serves them.
+        ids.stream()
+                .map(book::get)
+                .filter(Objects::nonNull)
+                .flatMap(policy -> policy.targets().stream())
+                .distinct()
+                .forEach(results::forget);
+        ids.forEach(id -> Optional.ofNullable(listeners.get(id.kind())).ifPresent(listener -> listener.accept(id)));
     }
 
     void tell(Stream<PolicyId> ids) {
-        ids.forEach(id -> Optional.ofNullable(listeners.get(id.kind())).ifPresent(listener -> listener.accept(id)));
+        tell(ids.toList());
     }
 }

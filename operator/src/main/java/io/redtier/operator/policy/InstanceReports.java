@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -32,7 +33,7 @@ public class InstanceReports {
     private final ReadyPods pods;
     private final PolicySettings settings;
     private final Clock clock;
-    private final Map<Workload, InstanceReportCache> cache = new ConcurrentHashMap<>();
+    private final Map<Workload, AtomicReference<InstanceReportCache>> cache = new ConcurrentHashMap<>();
 
     public InstanceReports(
             PolicyWatch watch, KubernetesClient client, RedisDocuments redis, PolicySettings settings, Clock clock) {
@@ -53,15 +54,19 @@ public class InstanceReports {
             return result;
         }
         PolicyDocument document = result.document().get();
-        Instant now = clock.instant();
-        InstanceReportCache last = cache.getOrDefault(result.workload(), InstanceReportCache.NOTHING)
-                .waitingFor(document.revision(), now);
-        if (!last.next(document, now, settings.verifyEvery()).isAfter(now)) {
-            last = ask(result, document, last, now);
-            cache.put(result.workload(), last);
+        AtomicReference<InstanceReportCache> known =
+                cache.computeIfAbsent(result.workload(), any -> new AtomicReference<>(InstanceReportCache.NOTHING));
+        // The policies of a workload come together, and the first asks for all.
+        synchronized (known) {
+            Instant now = clock.instant();
+            InstanceReportCache last = known.get().waitingFor(document.revision(), now);
+            if (!last.next(document, now, settings.verifyEvery()).isAfter(now)) {
+                last = ask(result, document, last, now);
+                known.set(last);
+            }
+            Duration next = Duration.between(now, last.next(document, now, settings.verifyEvery()));
+            return result.with(last.instances(), last.isFresh(now), next);
         }
-        Duration next = Duration.between(now, last.next(document, now, settings.verifyEvery()));
-        return result.with(last.instances(), last.isFresh(now), next);
     }
 
     /** What the owner of a workload's policies should know of its reports. */

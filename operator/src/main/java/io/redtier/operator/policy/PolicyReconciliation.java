@@ -83,8 +83,7 @@ public class PolicyReconciliation {
         }
         List<PublishResult> targets = publishResults.stream()
                 .filter(result -> policy.targets().contains(result.workload()))
-                .map(result -> result.warning(policy.id(), sidecarWarnings(policy, result.workload()))
-                        .warning(policy.id(), reports.warnings(result.workload())))
+                .map(result -> result.about(policy.id(), warnings(policy, result.workload())))
                 .toList();
         PolicyStatus status =
                 PolicyStatuses.of(policy, targets, notReady(policy), bypasses(policy), before, clock.instant());
@@ -135,7 +134,7 @@ public class PolicyReconciliation {
         // Those that it was attached to before must lose its part.
         workloads.addAll(watch.publishedWith(policy));
         List<PublishResult> publishResults = new ArrayList<>();
-        workloads.forEach(workload -> publishResults.add(reports.addTo(publisher.publish(workload))));
+        workloads.forEach(workload -> publishResults.add(reports.addTo(publisher.publishFor(policy, workload))));
         return publishResults;
     }
 
@@ -147,8 +146,9 @@ public class PolicyReconciliation {
         return notReady;
     }
 
-    private List<String> sidecarWarnings(Policy policy, Workload workload) {
-        return SidecarWarnings.of(policy, workload, watch.injectedPods().of(workload));
+    private List<String> warnings(Policy policy, Workload workload) {
+        return joined(
+                SidecarWarnings.of(policy, workload, watch.injectedPods().of(workload)), reports.warnings(workload));
     }
 
     private List<SidecarBypassCheck> bypasses(Policy policy) {

@@ -45,7 +45,8 @@ public class PolicyWatch {
     private final PolicyIndex book = new PolicyIndex();
     private final PolicyIndexer indexer;
     private final KeyPrefixOwnership keyPrefixOwnership = new KeyPrefixOwnership();
-    private final AffectedPolicies affectedPolicies = new AffectedPolicies(book);
+    private final RecentResults recentResults = new RecentResults();
+    private final AffectedPolicies affectedPolicies = new AffectedPolicies(book, recentResults);
     private final Workloads workloads;
     private final InjectedPods injectedPods;
     private final SelectedPods selectedPods;
@@ -226,6 +227,11 @@ public class PolicyWatch {
     /** Whose keys are whose. */
     KeyPrefixOwnership keyOwnership() {
         return keyPrefixOwnership;
+    }
+
+    /** What came of publishing workloads, as long as nothing has changed for them. */
+    RecentResults recentResults() {
+        return recentResults;
     }
 
     /** Notes what is in force for a workload; who waits for keys that it has no longer is looked at again. */

@@ -7,7 +7,6 @@ import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,11 +81,19 @@ record PublishResult(
                 heard);
     }
 
-    /** The same with more that the owner of a policy should know, if it is accepted. */
-    PublishResult warning(PolicyId policy, List<String> warnings) {
-        Map<PolicyId, Decision> warned = new HashMap<>(decisions);
-        warned.computeIfPresent(
-                policy, (id, decision) -> new Decision(decision.acceptance().warning(warnings), decision.inForce()));
+    /** The same when some time has passed of that until the next look. */
+    PublishResult sooner(Duration passed) {
+        Optional<Duration> left = again.map(whole -> whole.minus(passed));
+        return new PublishResult(
+                workload, decisions, document, problems, refusal, left, fresh, unchangedSince, instances);
+    }
+
+    /** The same with the decision about one policy alone, and more that its owner should know if it is accepted. */
+    PublishResult about(PolicyId policy, List<String> warnings) {
+        Decision decision = decisions.get(policy);
+        Map<PolicyId, Decision> warned = decision == null
+                ? Map.of()
+                : Map.of(policy, new Decision(decision.acceptance().warning(warnings), decision.inForce()));
         return new PublishResult(
                 workload, warned, document, problems, refusal, again, fresh, unchangedSince, instances);
     }
@@ -94,6 +101,12 @@ record PublishResult(
     /** The same with the generation from which on each policy's part is as it is. */
     PublishResult unchanged(Map<PolicyId, Long> since) {
         return new PublishResult(workload, decisions, document, problems, refusal, again, fresh, since, instances);
+    }
+
+    /** Results are keys while a status is made, which must not take longer for all else that is in the document. */
+    @Override
+    public int hashCode() {
+        return workload.hashCode();
     }
 
     /**

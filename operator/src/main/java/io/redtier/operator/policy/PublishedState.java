@@ -93,7 +93,12 @@ final class PublishedState {
         return document;
     }
 
-    /** The same as it was written. */
+    /** Its generation; 0 if there is none. */
+    long generation() {
+        return document == null ? 0 : document.generation();
+    }
+
+    /** The document as it was written. */
     Optional<Published> published() {
         return document == null ? Optional.empty() : Optional.of(new Published(document.generation(), json));
     }

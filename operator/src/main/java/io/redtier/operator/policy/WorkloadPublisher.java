@@ -2,29 +2,17 @@ package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.redtier.operator.acl.AclUser;
-import io.redtier.operator.policy.Generations.Published;
 import io.redtier.operator.policy.UserSecrets.OrphanedUser;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.KeyPermissions;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.Resolution;
 import io.redtier.operator.policy.rules.WorkloadInputs;
 import io.redtier.operator.status.ServerRefusal;
-import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.KeySchema;
-import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -36,17 +24,12 @@ public class WorkloadPublisher {
 
     private static final int LOCKS = 64;
 
-    /** How long an empty document stays in Redis: an instance that can't hear of it for longer must be restarted. */
-    private static final Duration FAREWELL = Duration.ofHours(24);
-
     private final PolicyWatch watch;
     private final RedisDocuments redis;
-    private final ClusterEndpoints endpoints;
+    private final DocumentWriter writer;
     private final Bindings bindings;
     private final DocumentConfigMaps configMaps;
     private final EndpointBackoff backoff;
-    private final PolicyReporter reporter;
-    private final SuspendedCaches suspended;
     private final PolicySettings settings;
     private final Clock clock;
     private final Map<Workload, PublishedState> states = new ConcurrentHashMap<>();
@@ -62,12 +45,10 @@ public class WorkloadPublisher {
             Clock clock) {
         this.watch = watch;
         this.redis = redis;
-        this.endpoints = new ClusterEndpoints(watch, client);
+        this.writer = new DocumentWriter(watch, client, reporter, suspended, settings, clock);
         this.bindings = new Bindings(watch);
         this.configMaps = new DocumentConfigMaps(watch);
         this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.retryMax());
-        this.reporter = reporter;
-        this.suspended = suspended;
         this.settings = settings;
         this.clock = clock;
         for (int i = 0; i < LOCKS; i++) {
@@ -82,35 +63,47 @@ public class WorkloadPublisher {
      */
     PublishResult publish(Workload workload) {
         synchronized (lock(workload)) {
-            PublishedState state = states.computeIfAbsent(workload, this::recall);
-            WorkloadInputs inputs = new WorkloadInputsReader(watch)
-                    .read(workload, state.document())
-                    .withoutPublished(state.unproven());
-            Resolution resolution = watch.keyOwnership().decide(inputs);
-            PublishResult result;
-            try {
-                result = resolution.document().isPresent()
-                        ? publish(inputs, resolution, state)
-                        : withdraw(inputs, resolution, state);
-            } catch (KubernetesClientException e) {
-                if (!ServerRefusal.is(e)) {
-                    throw e;
-                }
-                return PublishResult.refused(
-                                workload,
-                                resolution.decisions(),
-                                state.document(),
-                                ServerRefusal.advice(e),
-                                settings.retryMax())
-                        .unchanged(state.unchanged().generations());
+            try (RecentResults.Attempt attempt = watch.recentResults().begin(workload)) {
+                PublishedState state = states.computeIfAbsent(workload, this::recall);
+                WorkloadInputs inputs = new WorkloadInputsReader(watch)
+                        .read(workload, state.document())
+                        .withoutPublished(state.unproven());
+                PublishResult result =
+                        decide(inputs, state).unchanged(state.unchanged().generations());
+                attempt.share(inputs.policies(), result, clock.instant());
+                return result;
             }
-            if (result.document().isPresent()) {
-                watch.inForce(workload, result.document());
-            } else if (result.problems().isEmpty()) {
-                forget(workload);
-            }
-            return result.unchanged(state.unchanged().generations());
         }
+    }
+
+    /** As {@link #publish(Workload)}, unless that has just been done for another of the workload's policies. */
+    PublishResult publishFor(Policy policy, Workload workload) {
+        synchronized (lock(workload)) {
+            return watch.recentResults().find(workload, policy, clock.instant()).orElseGet(() -> publish(workload));
+        }
+    }
+
+    private PublishResult decide(WorkloadInputs inputs, PublishedState state) {
+        Workload workload = inputs.workload();
+        Resolution resolution = watch.keyOwnership().decide(inputs);
+        PublishResult result;
+        try {
+            result = resolution.document().isPresent()
+                    ? writer.publish(inputs, resolution, state)
+                    : writer.withdraw(inputs, resolution, state);
+        } catch (KubernetesClientException e) {
+            if (!ServerRefusal.is(e)) {
+                throw e;
+            }
+            return PublishResult.refused(
+                    workload, resolution.decisions(), state.document(), ServerRefusal.advice(e), settings.retryMax());
+        }
+        if (result.document().isPresent()) {
+            watch.inForce(workload, result.document());
+        } else if (result.problems().isEmpty()) {
+            forget(workload);
+        }
+        return result;
     }
 
     /** Takes note of what is published for a workload before that can go. */
@@ -125,10 +118,11 @@ public class WorkloadPublisher {
         synchronized (lock(workload)) {
             PublishedState state = states.computeIfAbsent(workload, this::recall);
             WorkloadInputs inputs = new WorkloadInputsReader(watch).read(workload, state.document());
-            state.users().release(state.document(), null, generation(state) + 1, inputs);
+            state.users().release(state.document(), null, state.generation() + 1, inputs);
             bindings.withdraw(workload, state.users(), state.signer());
             configMaps.delete(workload);
             forget(workload);
+            watch.recentResults().forget(workload);
         }
     }
 
@@ -159,126 +153,6 @@ public class WorkloadPublisher {
         return known == null ? recall(workload) : known;
     }
 
-    private PublishResult publish(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
-        long started = System.nanoTime();
-        Map<ClusterId, String> stillSuspended = new TreeMap<>();
-        PolicyDocument content =
-                suspended.emptyOnChange(state.document(), resolution.document().orElseThrow(), stillSuspended);
-        Set<ClusterId> named = PublishedState.clusters(content);
-        // One that has appeared since then may be in the document without a right to it.
-        ClusterEndpoints.Known known = endpoints.find(named, inputs.clusters()::containsKey);
-        Map<ClusterId, String> problems = new TreeMap<>(known.problems());
-
-        PolicyDocument document = number(content, state, known, problems);
-        String json = Generations.json(document);
-
-        List<Policy> owners = resolution.inForce(inputs.policies());
-        // The Secret first: a pod that starts between the two would have a document and no way to Redis until its
-        // kubelet refreshes the volumes.
-        Map<ClusterId, AclUser> users =
-                bindings.apply(document, known, owners, state.users(), state.signer(), KeyPermissions.of(content));
-        // Nobody may hear of a key before every node lets it in: not from Redis, nor from a mounted ConfigMap.
-        state.documents().allow(known.endpoints(), users, problems);
-        boolean changed = configMaps.apply(document, owners);
-        state.documents().write(known.endpoints(), document, state.signer().sign(json), problems);
-        state.documents().invalidate(known.doubtful());
-        Set<ClusterId> left = new TreeSet<>(state.clusters());
-        left.removeAll(named);
-        Map<ClusterId, String> unremoved = remove(left, state);
-        state.users().release(state.document(), document, document.generation(), inputs);
-        state.unchanged().published(resolution.decisions().keySet(), state.document(), document);
-        state.set(document, json, named, unremoved.keySet());
-        state.unproven().removeAll(inputs.clusters().keySet());
-        if (changed) {
-            reporter.published(
-                    document,
-                    owners,
-                    inputs.published(),
-                    named,
-                    problems,
-                    Duration.ofNanos(System.nanoTime() - started));
-        }
-        Duration again = again(known.endpoints(), problems, state);
-        stillSuspended.forEach(problems::putIfAbsent);
-        return new PublishResult(
-                inputs.workload(),
-                resolution.decisions(),
-                Optional.of(document),
-                problems,
-                Optional.of(
-                        stillSuspended.isEmpty() || again.compareTo(CacheEmptying.RETRY) < 0
-                                ? again
-                                : CacheEmptying.RETRY));
-    }
-
-    private PolicyDocument number(
-            PolicyDocument content,
-            PublishedState state,
-            ClusterEndpoints.Known known,
-            Map<ClusterId, String> problems) {
-        List<Published> candidates = new ArrayList<>(
-                state.documents().refresh(known.endpoints(), problems).values());
-        state.published().ifPresent(candidates::add);
-        configMaps.published(content.workload()).ifPresent(candidates::add);
-        return Generations.number(content, candidates, clock.instant());
-    }
-
-    /** The ConfigMap goes last: as long as it is there, a restarted operator knows what is left to remove. */
-    private PublishResult withdraw(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
-        Workload workload = inputs.workload();
-        Map<ClusterId, String> problems = state.document() == null ? Map.of() : empty(state);
-        state.users().release(state.document(), null, generation(state), inputs);
-        bindings.withdraw(workload, state.users(), state.signer());
-        if (problems.isEmpty()) {
-            configMaps.delete(workload);
-            state.clear();
-        }
-        Optional<Duration> again = problems.isEmpty() ? Optional.empty() : Optional.of(settings.retryMax());
-        return new PublishResult(workload, resolution.decisions(), Optional.empty(), problems, again);
-    }
-
-    /**
-     * Replaces the document in Redis by one without any policy. Its instances ignore a key or a file that is gone, since
-     * that may be an accident. It names the clusters on which they are to hear of the next policy.
-     */
-    private Map<ClusterId, String> empty(PublishedState state) {
-        Map<String, ClusterEntry> clusters = new TreeMap<>(state.document().clusters());
-        clusters.keySet().removeIf(name -> watch.cluster(ClusterId.parse(name)).isEmpty());
-        PolicyDocument content = PolicyDocument.of(state.document().workload(), clusters, Map.of(), Map.of(), Map.of());
-        ClusterEndpoints.Known known = endpoints.find(existing(state.clusters()));
-        Map<ClusterId, String> problems = new TreeMap<>(known.problems());
-        PolicyDocument document = number(content, state, known, problems);
-        String json = Generations.json(document);
-        state.documents()
-                .writeFor(FAREWELL, known.endpoints(), document, state.signer().sign(json), problems);
-        state.set(document, json, problems.keySet(), Set.of());
-        return problems;
-    }
-
-    private Set<ClusterId> existing(Set<ClusterId> clusters) {
-        Set<ClusterId> existing = new TreeSet<>(clusters);
-        existing.removeIf(cluster -> watch.cluster(cluster).isEmpty());
-        return existing;
-    }
-
-    private Map<ClusterId, String> remove(Set<ClusterId> clusters, PublishedState state) {
-        Map<ClusterId, String> problems = new TreeMap<>();
-        Set<ClusterId> existing = existing(clusters);
-        if (!existing.isEmpty()) {
-            ClusterEndpoints.Known known = endpoints.find(existing);
-            problems.putAll(known.problems());
-            known.endpoints().forEach((cluster, endpoint) -> state.documents().remove(cluster, endpoint, problems));
-        }
-        return problems;
-    }
-
-    private Duration again(
-            Map<ClusterId, ClusterEndpoint> reachable, Map<ClusterId, String> problems, PublishedState state) {
-        Duration verify = settings.verifyEvery();
-        Optional<Duration> pause = state.documents().pause(reachable, problems.keySet());
-        return pause.filter(wait -> wait.compareTo(verify) < 0).orElse(verify);
-    }
-
     private PublishedState recall(Workload workload) {
         RedisDocumentSync mirror =
                 new RedisDocumentSync(KeySchema.policyKey(workload), redis, backoff, clock, settings.verifyEvery());
@@ -288,10 +162,6 @@ public class WorkloadPublisher {
                 new DocumentSigner(workload, bindings.secret(workload)));
         PublishedState.load(workload, watch).ifPresent(state::recall);
         return state;
-    }
-
-    private static long generation(PublishedState state) {
-        return state.published().map(Published::generation).orElse(0L);
     }
 
     private Object lock(Workload workload) {

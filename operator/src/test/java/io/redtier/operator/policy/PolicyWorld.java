@@ -33,6 +33,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -58,6 +59,7 @@ final class PolicyWorld implements AutoCloseable {
     private final EmbeddedCluster cluster;
     private final KubernetesClient client;
     private final RecordingClient operatorClient;
+    private final Map<String, Integer> publications = new ConcurrentHashMap<>();
     private Operator operator;
     private SidecarEvictions evictions;
     private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -95,7 +97,13 @@ final class PolicyWorld implements AutoCloseable {
         CacheEmptying emptying = new CacheEmptying(watch, kubernetes, documents, clock);
         SuspendedCaches suspended = new SuspendedCaches(emptying);
         WorkloadPublisher publisher =
-                new WorkloadPublisher(watch, kubernetes, documents, reporter, suspended, settings.policy(), clock);
+                new WorkloadPublisher(watch, kubernetes, documents, reporter, suspended, settings.policy(), clock) {
+                    @Override
+                    PublishResult publish(Workload workload) {
+                        publications.merge(workload.namespace(), 1, Integer::sum);
+                        return super.publish(workload);
+                    }
+                };
         InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), clock);
         PolicyReconciliation control =
                 new PolicyReconciliation(watch, publisher, reports, reporter, emptying, suspended, clock);
@@ -156,6 +164,11 @@ final class PolicyWorld implements AutoCloseable {
     /** What the operator has written. */
     List<String> writes(String part) {
         return operatorClient.writes(part);
+    }
+
+    /** How often the operator has made documents for workloads of a namespace, whether or not they were new. */
+    int publications(String namespace) {
+        return publications.getOrDefault(namespace, 0);
     }
 
     /** Lets no write of the operator through of which the path holds {@code part}; null for all again. */

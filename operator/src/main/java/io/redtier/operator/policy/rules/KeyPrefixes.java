@@ -75,6 +75,9 @@ final class KeyPrefixes {
      */
     static Optional<Policy> winnerOver(
             Policy policy, List<KeyClaim> open, Collection<Policy> neighbours, Predicate<Policy> counts) {
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
         return neighbours.stream()
                 .filter(other -> !other.deleted() && other.isOlderThan(policy))
                 .filter(other -> collision(open, other).isPresent())

@@ -94,8 +94,12 @@ public record PolicyPart(
     }
 
     private static <E> Map<String, E> selected(Map<String, E> entries, Predicate<E> condition) {
-        Map<String, E> selected = new TreeMap<>(entries);
-        selected.values().removeIf(condition.negate());
+        Map<String, E> selected = new TreeMap<>();
+        entries.forEach((name, entry) -> {
+            if (condition.test(entry)) {
+                selected.put(name, entry);
+            }
+        });
         return selected;
     }
 
