@@ -43,9 +43,9 @@ bench_size() {
   local options=()
   while [ $# -gt 0 ]; do
     case "$1 ${2:-}" in
-      "--only names" | "--only jobs" | "--only keys" | "--only responses" | "--only policies" | "--only clusters") ;;
+      "--only names" | "--only jobs" | "--only keys" | "--only responses" | "--only policies" | "--only workload" | "--only clusters") ;;
       *) is_output "bench size" "$1" "${2:-}" \
-        || usage_error "bench size: '$1 ${2:-}'; write --only with names, jobs, keys, responses, policies or clusters, --json FILE or --page FILE" ;;
+        || usage_error "bench size: '$1 ${2:-}'; write --only with names, jobs, keys, responses, policies, workload or clusters, --json FILE or --page FILE" ;;
     esac
     options+=("$1" "$2")
     shift 2

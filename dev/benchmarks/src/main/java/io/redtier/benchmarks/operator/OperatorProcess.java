@@ -39,7 +39,7 @@ public final class OperatorProcess implements AutoCloseable {
 
     private final EmbeddedCluster kubernetes;
     private final Path jar;
-    private final String javaOptions;
+    private String javaOptions;
     private final Path log;
     private final int port;
     /** Null while it is to be down. */
@@ -73,6 +73,11 @@ public final class OperatorProcess implements AutoCloseable {
 
     public EmbeddedCluster kubernetes() {
         return kubernetes;
+    }
+
+    /** Gives it another heap than the chart does, as for {@code -Xmx}, from its next start on. */
+    public void heap(String size) {
+        javaOptions = javaOptions.replaceFirst("-Xmx\\S+", "-Xmx" + size);
     }
 
     /** Starts it; returns at once. */

@@ -32,13 +32,13 @@ final class Instances implements AutoCloseable {
     }
 
     /**
-     * Starts them with what the workload of a policy has published.
+     * Starts them with what is published for a Deployment.
      *
      * @param hosts the file in which this JVM looks up host names
      */
-    Instances(KubernetesClient client, int policy, int count, Path directory, Path hosts) throws IOException {
-        String namespace = ManyPolicies.namespace(policy);
-        String published = "deployment-" + ManyPolicies.workload(policy) + "-redtier";
+    Instances(KubernetesClient client, String namespace, String workload, int count, Path directory, Path hosts)
+            throws IOException {
+        String published = "deployment-" + workload + "-redtier";
         PolicyDocument document = PolicyDocuments.read(client.configMaps()
                 .inNamespace(namespace)
                 .withName(published)

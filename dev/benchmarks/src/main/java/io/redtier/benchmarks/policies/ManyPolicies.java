@@ -18,20 +18,24 @@ import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 
 /**
- * Many policies: ten for each workload, caches and limits by turns, in namespaces of twenty workloads and five RedisClusters.
+ * Many policies: as many for each workload, caches and limits by turns, in namespaces of twenty workloads and five RedisClusters.
  */
 public final class ManyPolicies implements Population {
     static final String API = "redtier.io/v1alpha1";
     static final List<String> KINDS = List.of("CachePolicy", "RateLimitPolicy");
-    static final int POLICIES_PER_WORKLOAD = 10;
+    /** Policies for each workload, where nothing else is measured. */
+    public static final int USUAL = 10;
+
     private static final int WORKLOADS_PER_NAMESPACE = 20;
     private static final int CLUSTERS_PER_NAMESPACE = 5;
     private static final int WRITERS = 4;
 
     private final OperatorProcess operator;
     private final KubernetesClient client;
+    private final int perWorkload;
 
-    public ManyPolicies(OperatorProcess operator) {
+    public ManyPolicies(OperatorProcess operator, int perWorkload) {
+        this.perWorkload = perWorkload;
         this.operator = operator;
         this.client = operator.kubernetes().client();
     }
@@ -41,37 +45,41 @@ public final class ManyPolicies implements Population {
         return KINDS;
     }
 
-    static int namespaces(int policies) {
-        return (policies / POLICIES_PER_WORKLOAD + WORKLOADS_PER_NAMESPACE - 1) / WORKLOADS_PER_NAMESPACE;
+    private int workloads(int policies) {
+        return (policies + perWorkload - 1) / perWorkload;
     }
 
-    static int clusters(int policies) {
+    private int namespaces(int policies) {
+        return (workloads(policies) + WORKLOADS_PER_NAMESPACE - 1) / WORKLOADS_PER_NAMESPACE;
+    }
+
+    private int clusters(int policies) {
         return namespaces(policies) * CLUSTERS_PER_NAMESPACE;
     }
 
-    static String namespace(int policy) {
-        return "bench-" + policy / POLICIES_PER_WORKLOAD / WORKLOADS_PER_NAMESPACE;
+    String namespace(int policy) {
+        return "bench-" + policy / perWorkload / WORKLOADS_PER_NAMESPACE;
     }
 
-    static String workload(int policy) {
-        return "app-" + policy / POLICIES_PER_WORKLOAD % WORKLOADS_PER_NAMESPACE;
+    String workload(int policy) {
+        return "app-" + policy / perWorkload % WORKLOADS_PER_NAMESPACE;
     }
 
-    static String name(int policy) {
-        return workload(policy) + "-" + policy % POLICIES_PER_WORKLOAD;
+    String name(int policy) {
+        return workload(policy) + "-" + policy % perWorkload;
     }
 
-    static boolean isLimit(int policy) {
+    private static boolean isLimit(int policy) {
         return policy % 2 == 1;
     }
 
-    static String kind(int policy) {
+    private static String kind(int policy) {
         return isLimit(policy) ? "RateLimitPolicy" : "CachePolicy";
     }
 
     /** The one entry of a policy. */
-    static String entry(int policy) {
-        return "e" + policy % POLICIES_PER_WORKLOAD;
+    String entry(int policy) {
+        return "e" + policy % perWorkload;
     }
 
     /** Namespaces with their RedisClusters. */
@@ -97,8 +105,8 @@ public final class ManyPolicies implements Population {
     @Override
     public void create(int from, int to) throws InterruptedException {
         each(
-                from / POLICIES_PER_WORKLOAD,
-                to / POLICIES_PER_WORKLOAD,
+                workloads(from),
+                workloads(to),
                 i -> create("""
                 apiVersion: apps/v1
                 kind: Deployment
@@ -109,7 +117,7 @@ public final class ManyPolicies implements Population {
                   template:
                     metadata: {labels: {app: x}}
                     spec: {containers: [{name: app, image: none}]}
-                """.formatted(namespace(i * POLICIES_PER_WORKLOAD), workload(i * POLICIES_PER_WORKLOAD))));
+                """.formatted(namespace(i * perWorkload), workload(i * perWorkload))));
         each(
                 from,
                 to,
@@ -126,7 +134,7 @@ public final class ManyPolicies implements Population {
                                 kind(policy),
                                 namespace(policy),
                                 name(policy),
-                                policy / POLICIES_PER_WORKLOAD % CLUSTERS_PER_NAMESPACE,
+                                policy / perWorkload % CLUSTERS_PER_NAMESPACE,
                                 workload(policy),
                                 (isLimit(policy)
                                                 ? "limits: {%s: {algorithm: FixedWindow, rate: {limit: 1, window: 1m}, key: [{from: ClientIp}]}}"

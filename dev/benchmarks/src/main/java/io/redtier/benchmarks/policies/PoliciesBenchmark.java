@@ -77,7 +77,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
                         new ObservedGenerations(process.kubernetes().client(), ManyPolicies.KINDS)) {
             operator = process;
             statuses = seen;
-            population = new ManyPolicies(operator);
+            population = new ManyPolicies(operator, ManyPolicies.USUAL);
             operator.start();
             population.prepare(policies);
             if (only == Part.changes) {
@@ -160,7 +160,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         operator.awaitQuiet();
         for (int i = 0; i < SINGLE_CHANGES; i++) {
             long before = operator.writes();
-            population.change((policies / 2 + 1 + i * ManyPolicies.POLICIES_PER_WORKLOAD) % policies, 5000 + i);
+            population.change((policies / 2 + 1 + i * ManyPolicies.USUAL) % policies, 5000 + i);
             awaitCurrent("a changed policy is reconciled");
             operator.awaitQuiet();
             most = Math.max(most, operator.writes() - before);
@@ -172,7 +172,8 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         Path binding = Files.createDirectory(directory.resolve("binding"));
         return new Instances(
                 operator.kubernetes().client(),
-                0,
+                population.namespace(0),
+                population.workload(0),
                 instances,
                 binding,
                 Path.of(System.getProperty("jdk.net.hosts.file")));
@@ -185,7 +186,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             int limit = 2000 + i;
             millis[i] = running.millisUntil(
                     document -> document.limits()
-                                    .get(ManyPolicies.entry(policy))
+                                    .get(population.entry(policy))
                                     .rate()
                                     .limit()
                             == limit,
@@ -205,11 +206,11 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         for (int i = 0; i < SINGLE_CHANGES; i++) {
             operator.await("the policy is as it was", () -> !isInConflict(policy));
             long begin = System.nanoTime();
-            prefix(policy, ManyPolicies.name(0) + ":");
+            prefix(policy, population.name(0) + ":");
             operator.await("the conflict is reported", () -> isInConflict(policy));
             millis[i] = (System.nanoTime() - begin) / 1e6;
             lost += running.generations().equals(before) ? 0 : 1;
-            prefix(policy, ManyPolicies.name(policy) + ":");
+            prefix(policy, population.name(policy) + ":");
         }
         operator.awaitQuiet();
         lost += running.generations().equals(before) ? 0 : 1;

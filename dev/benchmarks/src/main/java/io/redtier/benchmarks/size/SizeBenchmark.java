@@ -34,6 +34,10 @@ public final class SizeBenchmark implements Callable<Integer> {
     private static final String END = "<!-- end of figures -->\n";
 
     private static final int POLICIES = 5000;
+    /** As docs/install.md recommends for so many. */
+    private static final String HEAP_FOR_POLICIES = "320m";
+
+    private static final int OF_ONE_WORKLOAD = 1000;
     private static final int CLUSTERS = 200;
     /** In periods: hundreds of pods would have machines of their own, and their probes take more than two processors. */
     private static final int PROBE_PATIENCE = 10;
@@ -44,6 +48,7 @@ public final class SizeBenchmark implements Callable<Integer> {
         keys,
         responses,
         policies,
+        workload,
         clusters
     }
 
@@ -92,10 +97,19 @@ public final class SizeBenchmark implements Callable<Integer> {
             }
         }
         if (isWanted(Part.policies)) {
-            measure(ManyPolicies::new, POLICIES, "policies");
+            measure(POLICIES, "policies", operator -> {
+                operator.heap(HEAP_FOR_POLICIES);
+                return new ManyPolicies(operator, ManyPolicies.USUAL);
+            });
+        }
+        if (isWanted(Part.workload)) {
+            measure(
+                    OF_ONE_WORKLOAD,
+                    "policies of one workload",
+                    operator -> new ManyPolicies(operator, OF_ONE_WORKLOAD));
         }
         if (isWanted(Part.clusters)) {
-            measure(ManyClusters::new, CLUSTERS, "RedisClusters");
+            measure(CLUSTERS, "RedisClusters", ManyClusters::new);
         }
         if (json != null) {
             new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(json.toFile(), all);
@@ -107,8 +121,8 @@ public final class SizeBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private void measure(Function<OperatorProcess, Population> population, int size, String what) throws Exception {
-        Path folder = Files.createDirectory(directory.resolve(what));
+    private void measure(int size, String what, Function<OperatorProcess, Population> population) throws Exception {
+        Path folder = Files.createTempDirectory(directory, "operator");
         try (OperatorProcess operator = new OperatorProcess(root, folder, PROBE_PATIENCE)) {
             ManyResources.measure(operator, population.apply(operator), size, what, this::add);
         }
