@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,7 @@ public record AclUser(String name, String passwordHash, List<String> rules) {
     public static final String PREFIX = "redtier-";
 
     private static final String SECOND = "#";
+    private static final Pattern COMMAND_RULE = Pattern.compile("[+-][a-z0-9@|._-]+");
 
     public AclUser {
         rules = List.copyOf(rules);
@@ -82,7 +84,7 @@ public record AclUser(String name, String passwordHash, List<String> rules) {
     }
 
     private static String quoted(String word) {
-        if (word.matches("[+-][a-z0-9@|._-]+")) {
+        if (COMMAND_RULE.matcher(word).matches()) {
             return word; // hundreds of them are in some lines
         }
         return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"';

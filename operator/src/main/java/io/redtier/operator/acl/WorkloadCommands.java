@@ -84,6 +84,9 @@ public final class WorkloadCommands {
                     Stream.of("-@all"), EVERYWHERE.stream().map("+"::concat))
             .toList();
 
+    private static final Set<String> RULES_SOMEWHERE =
+            SOMEWHERE.stream().map(command -> "+" + command).collect(Collectors.toUnmodifiableSet());
+
     private WorkloadCommands() {}
 
     /** The rules that every server takes. */
@@ -130,7 +133,7 @@ public final class WorkloadCommands {
     }
 
     private static boolean isNotEverywhere(String word) {
-        return word.startsWith("+") && SOMEWHERE.contains(word.substring(1));
+        return RULES_SOMEWHERE.contains(word);
     }
 
     private static List<String> words(String text) {

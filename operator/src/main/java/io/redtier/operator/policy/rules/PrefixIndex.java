@@ -2,6 +2,7 @@ package io.redtier.operator.policy.rules;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,9 +37,13 @@ final class PrefixIndex<T> {
     Set<T> overlapping(KeyClaim claim) {
         Set<T> found = new LinkedHashSet<>();
         String own = key(claim, claim.prefix());
-        claimants.tailMap(own, true).entrySet().stream()
-                .takeWhile(entry -> entry.getKey().startsWith(own))
-                .forEach(entry -> found.addAll(entry.getValue()));
+        // No stream: it would count all that follows first.
+        for (Map.Entry<String, Set<T>> entry : claimants.tailMap(own, true).entrySet()) {
+            if (!entry.getKey().startsWith(own)) {
+                break;
+            }
+            found.addAll(entry.getValue());
+        }
         for (int length = 1; length < claim.prefix().length(); length++) {
             found.addAll(claimants.getOrDefault(key(claim, claim.prefix().substring(0, length)), Set.of()));
         }
