@@ -45,6 +45,17 @@ public final class ManyPolicies implements Population {
         return KINDS;
     }
 
+    /** For a minute it expects instances to report a new document. */
+    @Override
+    public int settlingSeconds() {
+        return 60;
+    }
+
+    @Override
+    public boolean shareDocument(int policies) {
+        return workloads(policies) == 1;
+    }
+
     private int workloads(int policies) {
         return (policies + perWorkload - 1) / perWorkload;
     }

@@ -15,6 +15,9 @@ import org.HdrHistogram.Histogram;
  * anew what half is. Requests that the machine itself has held up ({@link MemoryScans}) are told apart from the others.
  */
 final class HalfLoad {
+    /** Less can't be told from nothing: percentiles of different turns are subtracted. */
+    private static final double LEAST_MILLIS = 0.05;
+
     private final Times direct = new Times();
     private final Times sidecar = new Times();
     private final Times nginx = new Times();
@@ -90,6 +93,18 @@ final class HalfLoad {
         return sidecar.millis(percentile) - direct.millis(percentile);
     }
 
+    /**
+     * How many times as much nginx adds to a percentile at half of its own throughput. All requests count, also those that the
+     * machine has held up.
+     */
+    double againstNginx(double percentile) {
+        return addedToAll(nginxAtItsHalf, percentile) / addedToAll(sidecar, percentile);
+    }
+
+    private double addedToAll(Times through, double percentile) {
+        return Math.max(LEAST_MILLIS, through.allMillis(percentile) - direct.allMillis(percentile));
+    }
+
     /** What was measured of a percentile. */
     String describe(double percentile) {
         String line = String.format(
@@ -125,13 +140,15 @@ final class HalfLoad {
             return undisturbed.getValueAtPercentile(percentile) / 1e6;
         }
 
+        private double allMillis(double percentile) {
+            return all.getValueAtPercentile(percentile) / 1e6;
+        }
+
         private String describe(double percentile) {
             String figure = String.format(Locale.ROOT, "%.2f ms", millis(percentile));
             return all.getTotalCount() == undisturbed.getTotalCount()
                     ? figure
-                    : figure
-                            + String.format(
-                                    Locale.ROOT, " (%.2f with all)", all.getValueAtPercentile(percentile) / 1e6);
+                    : figure + String.format(Locale.ROOT, " (%.2f with all)", allMillis(percentile));
         }
     }
 }

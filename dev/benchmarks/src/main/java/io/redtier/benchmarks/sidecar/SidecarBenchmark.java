@@ -214,6 +214,9 @@ public final class SidecarBenchmark implements Callable<Integer> {
                     contest,
                     SIDECAR);
         }
+        if (other != null) {
+            report.add(name + "-added-p99-nginx", half.againstNginx(99), 1.0, NGINX, contest, SIDECAR);
+        }
     }
 
     /** A limit for each user that is never reached, and caches for {@code /cached/} and {@code /near/}. */

@@ -57,7 +57,14 @@ final class ManyResources {
             found.accept(curve.each("work of a minute at rest, each", Costs::restMillis, "ms"));
             found.accept(curve.each("heap, each", Costs::heapKib, "KiB"));
             found.accept(
-                    Growth.of(curve.size(), "a change, to its status", few.changeMillis(), all.changeMillis(), "ms"));
+                    population.shareDocument(full)
+                            ? curve.each("a change, for each in the document", Costs::changeMillis, "ms")
+                            : Growth.of(
+                                    curve.size(),
+                                    "a change, to its status",
+                                    few.changeMillis(),
+                                    all.changeMillis(),
+                                    "ms"));
         }
     }
 
@@ -89,6 +96,7 @@ final class ManyResources {
         operator.await("all changes are reconciled", () -> observed.behind() == 0);
         double seconds = (System.nanoTime() - begin) / 1e9;
         double start = operator.cpuSeconds();
+        Pause.millis(size == 0 ? 0 : population.settlingSeconds() * 1000L);
         operator.awaitQuiet();
         double rest = rest();
         Costs costs =
