@@ -61,10 +61,12 @@ public class InstanceReports {
             Instant now = clock.instant();
             InstanceReportCache last = known.get().waitingFor(document.revision(), now);
             if (!last.next(document, now, settings.verifyEvery()).isAfter(now)) {
-                last = ask(result, document, last, now);
+                last = ask(result, document, last);
+                now = clock.instant();
                 known.set(last);
             }
-            Duration next = Duration.between(now, last.next(document, now, settings.verifyEvery()));
+            Instant due = last.next(document, now, settings.verifyEvery());
+            Duration next = due.isAfter(now) ? Duration.between(now, due) : Duration.ZERO;
             return result.with(last.instances(), last.isFresh(now), next);
         }
     }
@@ -74,8 +76,7 @@ public class InstanceReports {
         return quota.warnings(workload);
     }
 
-    private InstanceReportCache ask(
-            PublishResult result, PolicyDocument document, InstanceReportCache last, Instant now) {
+    private InstanceReportCache ask(PublishResult result, PolicyDocument document, InstanceReportCache last) {
         Set<ClusterId> clusters = PublishedState.clusters(document);
         quota.keepOnly(result.workload(), clusters);
         Set<ClusterId> reachable = new TreeSet<>(clusters);
@@ -83,7 +84,8 @@ public class InstanceReports {
         Map<ClusterId, Map<String, String>> answers = new TreeMap<>();
         endpoints.find(reachable).endpoints().forEach((cluster, endpoint) -> ask(result.workload(), cluster, endpoint)
                 .ifPresent(reports -> answers.put(cluster, reports)));
-        InstanceReportCache answered = last.answered(answers, answers.keySet().containsAll(clusters), now);
+        // Timed from the answers: after slow ones, each policy that has waited for them would ask again.
+        InstanceReportCache answered = last.answered(answers, answers.keySet().containsAll(clusters), clock.instant());
         return answered.without(
                 pods.silent(result.workload(), answered.instances().reporting()));
     }

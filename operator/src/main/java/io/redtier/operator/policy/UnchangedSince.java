@@ -26,8 +26,9 @@ final class UnchangedSince {
         generations.keySet().retainAll(policies);
         // Numbers begin anew after one that nobody believes.
         generations.replaceAll((policy, since) -> Math.min(since, document.generation()));
+        boolean allSame = document.equals(before);
         policies.forEach(policy -> {
-            if (before == null || !isSame(policy, before, document)) {
+            if (before == null || !(allSame || isSame(policy, before, document))) {
                 generations.put(policy, document.generation());
             } else {
                 // Where nothing is remembered and nothing changes, the status knows best since when that is so.

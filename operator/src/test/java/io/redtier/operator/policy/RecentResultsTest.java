@@ -78,7 +78,7 @@ class RecentResultsTest {
     }
 
     @Test
-    void nothingIsKeptOfAWorkloadWithOnePolicy() {
+    void aWorkloadWithOnePolicyIsAlwaysPublishedAnew() {
         publish(VERIFY, POLICY);
 
         assertThat(results.find(CATALOG, POLICY, NOW)).isEmpty();
