@@ -128,7 +128,7 @@ extraEnv: []
 
 resources:
   requests: {cpu: 50m, memory: 256Mi}
-  limits: {memory: 384Mi}
+  limits: {memory: 448Mi}
 
 serviceAccount:
   # Whether the ServiceAccount is made; if not, `name` must be one that exists.

@@ -152,7 +152,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         Thread.sleep(TimeUnit.SECONDS.toMillis(IDLE_SECONDS));
         add(new Figure("API writes in %s s at rest".formatted(IDLE_SECONDS), operator.writes() - before, "", 0));
         // The goal is the chart's limit.
-        add(new Figure("resident memory, the most", operator.peakMebibytes(), "MiB", 384));
+        add(new Figure("resident memory, the most", operator.peakMebibytes(), "MiB", 448));
     }
 
     private void singleChanges() throws Exception {
