@@ -13,6 +13,7 @@
 
   <properties>
     <bucket4j.version>8.17.0</bucket4j.version>
+    <glide.platform>linux-x86_64</glide.platform>
     <glide.version>2.3.1</glide.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lettuce.version>7.8.0.RELEASE</lettuce.version>
@@ -71,7 +72,7 @@
       <groupId>io.valkey</groupId>
       <artifactId>valkey-glide</artifactId>
       <version>${glide.version}</version>
-      <classifier>linux-x86_64</classifier>
+      <classifier>${glide.platform}</classifier>
     </dependency>
     <!-- Makes the certificate of a server with TLS. -->
     <dependency>
@@ -131,4 +132,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>arm</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <glide.platform>linux-aarch_64</glide.platform>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -52,7 +52,8 @@ public record Growth(String size, String cost, double tenth, double full, String
     /** Whether it grows no faster than the work. */
     @JsonProperty
     public boolean met() {
-        return factor <= MOST;
+        // Less than nothing is noise, and shows nothing.
+        return factor > 0 && factor <= MOST;
     }
 
     /** One line for people. */

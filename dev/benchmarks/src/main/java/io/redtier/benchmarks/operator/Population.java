@@ -7,7 +7,7 @@ public interface Population {
     /** Their kinds. */
     List<String> kinds();
 
-    /** Makes what so many of them need, and waits until it serves. */
+    /** Makes what so many of them need and is not there yet, and waits until it serves. */
     void prepare(int size) throws Exception;
 
     /** Makes those from one number to before another. */

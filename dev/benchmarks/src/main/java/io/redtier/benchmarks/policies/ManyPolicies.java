@@ -33,6 +33,8 @@ public final class ManyPolicies implements Population {
     private final OperatorProcess operator;
     private final KubernetesClient client;
     private final int perWorkload;
+    /** For how many policies there are RedisClusters. */
+    private int prepared;
 
     public ManyPolicies(OperatorProcess operator, int perWorkload) {
         this.perWorkload = perWorkload;
@@ -97,11 +99,11 @@ public final class ManyPolicies implements Population {
     @Override
     public void prepare(int policies) throws Exception {
         each(
-                0,
+                namespaces(prepared),
                 namespaces(policies),
                 i -> create("apiVersion: v1\nkind: Namespace\nmetadata: {name: bench-%s}".formatted(i)));
         each(
-                0,
+                clusters(prepared),
                 clusters(policies),
                 i -> create("""
                 apiVersion: %s
@@ -109,6 +111,7 @@ public final class ManyPolicies implements Population {
                 metadata: {namespace: bench-%s, name: redis-%s}
                 spec: {mode: Standalone, version: "7.0", memory: {maxMemory: 64Mi, policy: noeviction}}
                 """.formatted(API, i / CLUSTERS_PER_NAMESPACE, i % CLUSTERS_PER_NAMESPACE)));
+        prepared = policies;
         operator.awaitReadyClusters();
     }
 

@@ -30,7 +30,7 @@ public final class ManyClusters implements Population {
     @Override
     public void prepare(int size) {
         client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(NAMESPACE))
-                .create();
+                .serverSideApply();
     }
 
     /** Waits until they are Ready. */

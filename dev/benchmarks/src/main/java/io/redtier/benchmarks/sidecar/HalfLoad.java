@@ -15,9 +15,6 @@ import org.HdrHistogram.Histogram;
  * anew what half is. Requests that the machine itself has held up ({@link MemoryScans}) are told apart from the others.
  */
 final class HalfLoad {
-    /** Less can't be told from nothing: percentiles of different turns are subtracted. */
-    private static final double LEAST_MILLIS = 0.05;
-
     private final Times direct = new Times();
     private final Times sidecar = new Times();
     private final Times nginx = new Times();
@@ -94,15 +91,11 @@ final class HalfLoad {
     }
 
     /**
-     * How many times as much nginx adds to a percentile at half of its own throughput. All requests count, also those that the
-     * machine has held up.
+     * How many times as long a percentile is through nginx at half of its own throughput; from 1 on the sidecar adds no more.
+     * All requests count, also those that the machine has held up.
      */
     double againstNginx(double percentile) {
-        return addedToAll(nginxAtItsHalf, percentile) / addedToAll(sidecar, percentile);
-    }
-
-    private double addedToAll(Times through, double percentile) {
-        return Math.max(LEAST_MILLIS, through.allMillis(percentile) - direct.allMillis(percentile));
+        return nginxAtItsHalf.allMillis(percentile) / sidecar.allMillis(percentile);
     }
 
     /** What was measured of a percentile. */

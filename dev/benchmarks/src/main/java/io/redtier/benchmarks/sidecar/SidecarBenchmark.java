@@ -215,7 +215,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
                     SIDECAR);
         }
         if (other != null) {
-            report.add(name + "-added-p99-nginx", half.againstNginx(99), 1.0, NGINX, contest, SIDECAR);
+            report.add(name + "-p99-nginx", half.againstNginx(99), 1.0, NGINX, contest, SIDECAR);
         }
     }
 

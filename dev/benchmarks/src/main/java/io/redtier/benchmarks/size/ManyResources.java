@@ -34,7 +34,7 @@ final class ManyResources {
     }
 
     /**
-     * @param startMillis  processor time of a start, after all have changed
+     * @param startMillis  processor time of a start after all have changed, until nothing is written any more
      * @param restMillis   processor time for a minute in which nothing happens
      * @param heapKib      after a garbage collection
      * @param changeMillis from a change of one to its status
@@ -48,7 +48,6 @@ final class ManyResources {
                 new ObservedGenerations(operator.kubernetes().client(), population.kinds())) {
             ManyResources many = new ManyResources(operator, population, observed);
             operator.start();
-            population.prepare(full);
             Costs none = many.grow(0, 0, what);
             Costs few = many.grow(0, full / 10, what);
             Costs all = many.grow(full / 10, full, what);
@@ -81,6 +80,7 @@ final class ManyResources {
     }
 
     private Costs grow(int from, int size, String what) throws Exception {
+        population.prepare(Math.max(1, size));
         population.create(from, size);
         operator.await("all are reconciled", () -> observed.behind() == 0);
         operator.awaitQuiet();
@@ -95,9 +95,9 @@ final class ManyResources {
         operator.awaitStarted();
         operator.await("all changes are reconciled", () -> observed.behind() == 0);
         double seconds = (System.nanoTime() - begin) / 1e9;
-        double start = operator.cpuSeconds();
-        Pause.millis(size == 0 ? 0 : population.settlingSeconds() * 1000L);
         operator.awaitQuiet();
+        double start = operator.cpuSeconds();
+        Pause.millis(population.settlingSeconds() * 1000L);
         double rest = rest();
         Costs costs =
                 new Costs(start * MILLIS, rest * MILLIS, operator.liveHeapBytes() / KIB, size == 0 ? 0 : change(size));
