@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -31,11 +32,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RealApiServerIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Pattern VALUE =
+            Pattern.compile("(Invalid value): ((\"([^\"\\\\]|\\\\.)*\"|-?[\\d.]+|true|false|null): )?");
 
     private final String namespace = "redtier-crds-" + Long.toString(System.nanoTime(), 36);
     private final List<CustomResourceDefinition> defined = new ArrayList<>();
     private RealApiServer server;
     private KubernetesClient client;
+    private boolean sameWording;
 
     static List<Path> examples() {
         return ExamplesTest.examples();
@@ -49,6 +53,7 @@ class RealApiServerIT {
     void define() {
         server = RealApiServer.given(System.getenv()).orElse(null);
         assumeTrue(server != null, "no real API server is given: " + RealApiServer.howToGive());
+        sameWording = server.hasSameWording();
         client = new KubernetesClientBuilder().withConfig(server.config()).build();
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -128,7 +133,16 @@ class RealApiServerIT {
 
         assertThat(refusal.getCode()).isEqualTo(422);
         assertThat(refusal.getStatus().getDetails().getCauses())
-                .extracting(cause -> cause.getField() + ": " + cause.getMessage())
-                .containsExactlyInAnyOrderElementsOf(BadExamplesTest.expected(example));
+                .extracting(cause -> comparable(cause.getField() + ": " + cause.getMessage()))
+                .containsExactlyInAnyOrderElementsOf(BadExamplesTest.expected(example).stream()
+                        .map(this::comparable)
+                        .toList());
+    }
+
+    /** Earlier servers show the type of a value in its place, and word lengths and duplicates differently. */
+    private String comparable(String cause) {
+        return sameWording
+                ? cause
+                : VALUE.matcher(cause).replaceFirst("$1: ").replaceFirst("(Too long|Too many|Duplicate value).*", "$1");
     }
 }

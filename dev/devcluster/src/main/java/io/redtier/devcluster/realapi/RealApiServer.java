@@ -1,6 +1,8 @@
 package io.redtier.devcluster.realapi;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,9 @@ public record RealApiServer(String what, Config config, boolean controllers, Aut
     public static final String ASSETS = "KUBEBUILDER_ASSETS";
     /** Consent, by the value {@code true}, to make test objects on the server that {@code KUBECONFIG} names. */
     public static final String CONSENT = "REDTIER_REAL_API";
+
+    /** The minor version of Kubernetes in whose words the embedded server and the project's examples refuse things. */
+    public static final int WORDING = 36;
 
     private static final String KUBECONFIG = "KUBECONFIG";
 
@@ -52,6 +57,15 @@ public record RealApiServer(String what, Config config, boolean controllers, Aut
         }
         Config config = Config.fromKubeconfig(file.toFile());
         return Optional.of(new RealApiServer(config.getMasterUrl(), config, true, () -> {}));
+    }
+
+    /** Whether it is of {@link #WORDING} or later; asks it. */
+    public boolean hasSameWording() {
+        try (KubernetesClient client =
+                new KubernetesClientBuilder().withConfig(config).build()) {
+            // Some providers write "30+".
+            return Integer.parseInt(client.getKubernetesVersion().getMinor().replaceAll("\\D", "")) >= WORDING;
+        }
     }
 
     /** {@return one line for people who wonder why no real server was used} */

@@ -1,5 +1,7 @@
 package io.redtier.devcluster.contract;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import io.fabric8.kubernetes.client.Config;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.devcluster.realapi.RealApiServer;
@@ -13,6 +15,9 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /** The API servers that the contract is held against: one of each sort for all classes of a run. */
 final class ApiServers implements ArgumentsProvider {
+
+    static final String TOO_EARLY =
+            "the contract has the words of Kubernetes 1." + RealApiServer.WORDING + ", and the real server is earlier";
 
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ApiServers.class);
 
@@ -30,21 +35,29 @@ final class ApiServers implements ArgumentsProvider {
         }
     }
 
-    /** The real server, or none, which is said once; or why the one that is given does not start. */
-    record Real(Optional<Server> server, RuntimeException failure) implements AutoCloseable {
+    /**
+     * The real server, or none, which is said once; or why the one that is given does not start.
+     *
+     * @param earlier whether it is of a version that refuses things in other words than the contract has
+     */
+    record Real(Optional<Server> server, boolean earlier, RuntimeException failure) implements AutoCloseable {
         private static Real find() {
             Optional<RealApiServer> given;
             try {
                 given = RealApiServer.given(System.getenv());
             } catch (IllegalArgumentException | IllegalStateException e) {
-                return new Real(Optional.empty(), e);
+                return new Real(Optional.empty(), false, e);
             }
-            System.out.println(given.map(real -> "API contract: held against "
-                            + (realOnly() ? "" : "the embedded server and ") + real.what())
+            boolean earlier = given.filter(real -> !real.hasSameWording()).isPresent();
+            System.out.println(given.map(real -> earlier
+                            ? "API contract: not held against " + real.what() + ", which is too early"
+                            : "API contract: held against " + (realOnly() ? "" : "the embedded server and ")
+                                    + real.what())
                     .orElseGet(() -> "API contract: held against the embedded server only; for a real one too, "
                             + RealApiServer.howToGive()));
             return new Real(
                     given.map(real -> new Server("real " + real.what(), real.config(), real.controllers(), real)),
+                    earlier,
                     null);
         }
 
@@ -56,12 +69,12 @@ final class ApiServers implements ArgumentsProvider {
         }
     }
 
-    static Optional<Server> real(ExtensionContext context) {
+    static Real real(ExtensionContext context) {
         Real real = context.getRoot().getStore(STORE).computeIfAbsent("real", any -> Real.find(), Real.class);
         if (real.failure() != null) {
             throw real.failure();
         }
-        return real.server();
+        return real;
     }
 
     /** Whether the embedded server is left out, and a real one has to be there: {@code ./redtier test --real-api}. */
@@ -76,8 +89,11 @@ final class ApiServers implements ArgumentsProvider {
                 : Stream.of(context.getRoot()
                         .getStore(STORE)
                         .computeIfAbsent("embedded", any -> Server.embedded(), Server.class));
+        Real real = real(context);
+        assumeFalse(real.earlier() && realOnly(), TOO_EARLY);
         String hint = context.getRequiredTestClass().getSimpleName();
         // Closed by JUnit when the class is done with it.
-        return Stream.concat(embedded, real(context).stream()).map(server -> Arguments.of(Api.of(server, hint)));
+        return Stream.concat(embedded, real.server().filter(server -> !real.earlier()).stream())
+                .map(server -> Arguments.of(Api.of(server, hint)));
     }
 }
