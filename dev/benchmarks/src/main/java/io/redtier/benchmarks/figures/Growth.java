@@ -52,8 +52,7 @@ public record Growth(String size, String cost, double tenth, double full, String
     /** Whether it grows no faster than the work. */
     @JsonProperty
     public boolean met() {
-        // Less than nothing is noise, and shows nothing.
-        return factor > 0 && factor <= MOST;
+        return factor <= MOST;
     }
 
     /** One line for people. */

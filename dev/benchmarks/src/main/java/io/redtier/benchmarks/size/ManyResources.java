@@ -19,6 +19,9 @@ final class ManyResources {
     /** The operator is at rest then. */
     private static final int BETWEEN_MILLIS = 200;
 
+    /** Runs differ by up to this factor: of a tenth that adds less, a subtraction would leave nothing but chance. */
+    private static final double NOISE = 1.2;
+
     private static final double MILLIS = 1e3;
     private static final double KIB = 1024;
 
@@ -69,10 +72,11 @@ final class ManyResources {
 
     private record Curve(String size, int full, Costs none, Costs few, Costs all) {
         Growth each(String cost, ToDoubleFunction<Costs> figure, String unit) {
-            double fixed = figure.applyAsDouble(none);
+            boolean standsOut = figure.applyAsDouble(few) > NOISE * figure.applyAsDouble(none);
+            double fixed = standsOut ? figure.applyAsDouble(none) : 0;
             return Growth.of(
                     size,
-                    cost,
+                    standsOut ? cost : cost + " (gross)",
                     (figure.applyAsDouble(few) - fixed) / (full / 10.0),
                     (figure.applyAsDouble(all) - fixed) / full,
                     unit);
