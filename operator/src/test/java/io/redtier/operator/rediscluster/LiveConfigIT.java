@@ -121,8 +121,11 @@ class LiveConfigIT {
 
             shop.apply(STANDALONE.formatted("timeout: \"100\""));
             awaitDirective(shop, "timeout", "100");
+            // The node has the directive before the status is written.
+            await("the doubt is gone").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
+                            shop.condition("DoubtfulValues"))
+                    .isEmpty());
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");
-            assertThat(shop.condition("DoubtfulValues")).isEmpty();
         }
     }
 
