@@ -1,6 +1,6 @@
 # The image of the operator. From the project's root:
 #
-#   docker build -f operator/Dockerfile -t redtier/operator:0.1.0 .
+#   docker build -f operator/Dockerfile -t redtier/operator:0.3.0-SNAPSHOT .
 #
 # ./redtier images builds all three, also where Docker Hub can't be reached.
 

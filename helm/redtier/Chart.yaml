@@ -2,7 +2,7 @@ apiVersion: v2
 name: redtier
 description: The Redtier operator and its custom resources, a managed Redis caching tier
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.3.0-SNAPSHOT
+appVersion: 0.3.0-SNAPSHOT
 kubeVersion: ">=1.30.0-0"
 keywords: [redis, cache, rate-limit, operator]

@@ -2,7 +2,7 @@ apiVersion: v2
 name: redtier-sample-app
 description: The sample shop of Redtier as one would run it, with autoscaling, canary and blue/green releases
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.3.0-SNAPSHOT
+appVersion: 0.3.0-SNAPSHOT
 kubeVersion: ">=1.30.0-0"
 keywords: [redis, cache, rate-limit, sample]

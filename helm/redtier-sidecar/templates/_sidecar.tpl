@@ -13,7 +13,7 @@
      Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`. */}}
 {{- define "redtier-sidecar.container" -}}
 - name: redtier
-  image: {{ .image | default "docker.io/redtier/sidecar:0.1.0" }}
+  image: {{ .image | default "docker.io/redtier/sidecar:0.3.0-SNAPSHOT" }}
   restartPolicy: Always
   env:
     - {name: REDTIER_LISTEN_PORT, value: "15080"}

@@ -768,7 +768,7 @@ spec:
             node\":true,\"sentinel\":false}]}"
         - name: "REDTIER_LOG_FORMAT"
           value: "Text"
-        image: "docker.io/redtier/sidecar:0.1.0"
+        image: "docker.io/redtier/sidecar:0.3.0-SNAPSHOT"
         name: "gateway"
         ports:
         - containerPort: 6379

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 record LocalRepository(Path folder) {
 
-    static final String VERSION = "0.1.0-SNAPSHOT";
+    static final String VERSION = "0.3.0-SNAPSHOT";
 
     /** @param module its folder in this project */
     void add(String artifact, String module) throws IOException {

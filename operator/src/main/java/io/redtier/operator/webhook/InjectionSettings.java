@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 public interface InjectionSettings {
 
     /** The image of the sidecar. */
-    @WithDefault("docker.io/redtier/sidecar:0.1.0")
+    @WithDefault("docker.io/redtier/sidecar:0.3.0-SNAPSHOT")
     String image();
 
     /**
