@@ -337,8 +337,8 @@
         </plugin>
         <plugin>
           <!--
-            What a program calls stays. src/api has the public classes of the released commit that names the file, without their
-            code: japicmp reads signatures alone.
+            Fails the build when a released API changes incompatibly. src/api/<version>.jar holds the signatures of each release;
+            dev/api/record writes it.
           -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
@@ -353,7 +353,7 @@
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/src/api/0439f82.jar</path>
+                <path>${project.basedir}/src/api/0.2.0.jar</path>
               </file>
             </oldVersion>
             <newVersion>

@@ -137,6 +137,22 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <includes>
+              <include>io.redtier.spring</include>
+              <include>io.redtier.spring.cache</include>
+              <include>io.redtier.spring.health</include>
+              <include>io.redtier.spring.method</include>
+              <include>io.redtier.spring.web</include>
+              <include>io.redtier.spring.webflux</include>
+            </includes>
+          </parameter>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>
