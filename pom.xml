@@ -63,6 +63,7 @@
     <fabric8.version>7.5.2</fabric8.version>
     <jedis.version>8.0.2</jedis.version>
     <caffeine.version>3.2.4</caffeine.version>
+    <jboss-marshalling.version>2.3.0</jboss-marshalling.version>
     <resilience4j.version>2.3.0</resilience4j.version>
     <lombok.version>1.18.48</lombok.version>
     <luaj.version>3.0.1</luaj.version>
@@ -156,6 +157,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jboss.marshalling</groupId>
+        <artifactId>jboss-marshalling-river</artifactId>
+        <version>${jboss-marshalling.version}</version>
       </dependency>
       <dependency>
         <groupId>org.luaj</groupId>

@@ -18,7 +18,8 @@ else
 end
 if type(head) == 'string' then
   local generation = 0
-  if string.byte(head) == 1 then
+  local stamp = string.byte(head)
+  if (stamp == 1 or stamp == 2) and #head >= 21 then
     generation = struct.unpack('>d', head, 2)
   end
   if generation >= tonumber(ARGV[5]) then
@@ -36,7 +37,8 @@ if type(head) == 'string' then
   end
 end
 local owner = redis.call('GET', KEYS[2])
-if owner and owner ~= ARGV[1] then
+-- A shared lease (cache_join.lua) excludes nobody.
+if owner and owner ~= ARGV[1] and string.sub(owner, 1, 2) ~= 'ls' then
   if ARGV[3] == '1' then
     return {0}
   end

@@ -6,7 +6,10 @@
 if redis.call('PTTL', KEYS[1]) > tonumber(ARGV[3]) then
   return 0
 end
-if not redis.call('SET', KEYS[2], ARGV[1], 'NX', 'PX', ARGV[2]) and redis.call('GET', KEYS[2]) ~= ARGV[1] then
+local owner = redis.call('GET', KEYS[2])
+-- A shared lease (cache_join.lua) excludes nobody.
+if owner and owner ~= ARGV[1] and string.sub(owner, 1, 2) ~= 'ls' then
   return 0
 end
+redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[2])
 return 1

@@ -4,12 +4,16 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.client.HandleFactory;
+import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.objects.ObjectCacheSettings;
+import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,18 +37,23 @@ public final class Redtier implements AutoCloseable {
     private final ObjectMapper json;
     private final HandleFactory handles;
     private final PolicyStore policies;
+    private final ObjectCaches objectCaches;
 
     private Redtier(RedtierSettings settings) {
         this.json = settings.json;
         this.handles =
                 new HandleFactory(settings.connections(), settings.instanceName, json, settings.meters, settings.time);
         this.policies = handles.policies();
+        this.objectCaches = handles.objectCaches(settings.objectCaches);
         policies.reportUntrustedProxies(settings.untrustedProxies);
         settings.listeners.forEach(policies::addListener);
         if (settings.document != null) {
             policies.offer("the application", settings.document);
         } else {
             handles.followFile(settings.policyDirectory);
+        }
+        if (settings.declared != null && policies.current().document() == null) {
+            policies.offer("the application's properties", settings.declared.document());
         }
     }
 
@@ -89,6 +98,11 @@ public final class Redtier implements AutoCloseable {
     /** As {@link #cacheSteps(String, Class)}, for values of a generic type. */
     public <T> CacheSteps<T> cacheSteps(String name, TypeReference<T> type) {
         return handles.steps(name, json.constructType(type.getType()));
+    }
+
+    /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */
+    public ObjectCaches objectCaches() {
+        return objectCaches;
     }
 
     /**
@@ -230,6 +244,23 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder document(PolicyDocument given) {
             settings.document = PolicyDocuments.read(PolicyDocuments.write(given));
+            return this;
+        }
+
+        /**
+         * Takes policies from properties such as {@code redtier.caches.products.ttl}, for use while no document is mounted.
+         *
+         * @param properties by their full names; unrelated ones are ignored
+         * @throws IllegalArgumentException naming each wrong property
+         */
+        public Builder declaredPolicies(Map<String, String> properties) {
+            settings.declared = DeclaredPolicies.of(properties).orElse(null);
+            return this;
+        }
+
+        /** Sets what the properties {@code redtier.cache.*} of Spring Boot and Quarkus say. Not for applications. */
+        public Builder objectCaches(ObjectCacheSettings given) {
+            settings.objectCaches = Objects.requireNonNull(given, "objectCaches");
             return this;
         }
 

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.redis.ConnectionSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -21,6 +24,10 @@ final class RedtierSettings {
     Path bindingDirectory = directory("REDTIER_BINDING_DIR", "/etc/redtier/binding");
     /** Null: there is a mounted one. */
     PolicyDocument document;
+    /** Null: the application declares none. */
+    DeclaredPolicies declared;
+
+    ObjectCacheSettings objectCaches = ObjectCacheSettings.DEFAULT;
 
     MeterRegistry meters = new CompositeMeterRegistry();
     ObjectMapper json = JsonMapper.builder().findAndAddModules().build();
@@ -34,7 +41,9 @@ final class RedtierSettings {
     Supplier<List<String>> untrustedProxies = List::of;
 
     ConnectionSettings connections() {
-        return new ConnectionSettings(bindingDirectory, commandTimeout, maxConnections, sharedRoundTrips, retryFor);
+        Map<String, String> credentials = declared == null ? Map.of() : declared.credentials();
+        return new ConnectionSettings(
+                bindingDirectory, commandTimeout, maxConnections, sharedRoundTrips, retryFor, credentials::get);
     }
 
     /** @throws IllegalArgumentException if a setting is out of its range */

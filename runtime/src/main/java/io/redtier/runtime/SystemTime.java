@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Clock;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -20,11 +21,8 @@ enum SystemTime implements Time {
 
     @Override
     public ScheduledExecutorService scheduler(String name, int threads) {
-        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(threads, task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor executor =
+                new ScheduledThreadPoolExecutor(threads, task -> DaemonThreads.create(task, name));
         // Otherwise each released lock would stay in memory for a third of its lease.
         executor.setRemoveOnCancelPolicy(true);
         return executor;

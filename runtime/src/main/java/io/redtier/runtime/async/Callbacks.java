@@ -1,5 +1,6 @@
 package io.redtier.runtime.async;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,11 +30,7 @@ final class Callbacks implements Executor, AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            task -> {
-                Thread thread = new Thread(task, "redtier-async-callbacks");
-                thread.setDaemon(true);
-                return thread;
-            },
+            task -> DaemonThreads.create(task, "redtier-async-callbacks"),
             // After the end, when all stages are completed.
             new ThreadPoolExecutor.DiscardPolicy());
 

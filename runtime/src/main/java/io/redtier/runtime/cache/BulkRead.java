@@ -10,6 +10,7 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.ScriptValues;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -177,7 +178,8 @@ final class BulkRead<T> {
             snapshot.meters().count(Event.BULK_MISS, keys.size() - 1);
             Map<String, CacheSnapshot.Encoded<T>> toStore = new LinkedHashMap<>();
             values.forEach((key, value) -> {
-                CacheSnapshot.Encoded<T> encoded = snapshot.encode(value, generation, millis);
+                CacheSnapshot.Encoded<T> encoded =
+                        snapshot.encodeLoaded(value, generation, millis, ChronoUnit.FOREVER.getDuration());
                 if (encoded != null) {
                     toStore.put(key, encoded);
                 }

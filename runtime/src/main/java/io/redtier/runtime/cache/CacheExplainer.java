@@ -36,7 +36,9 @@ final class CacheExplainer {
             long generation,
             CacheStore.EntryInfo entryInfo) {
         byte[] head = entryInfo.head();
-        EntryMetadata metadata = EntryMetadata.isAtStartOf(head) ? EntryMetadata.read(head) : EntryMetadata.NONE;
+        EntryMetadata metadata = EntryMetadata.isAtStartOf(head) || EntryMetadata.isAtStartOfLabeled(head)
+                ? EntryMetadata.read(head)
+                : EntryMetadata.NONE;
         boolean there = entryInfo.ttlMillis() != -2 && metadata.generation() >= generation;
         boolean absent =
                 near == null ? there && isAbsent(store, head) : near.hit().value() == null;
@@ -52,7 +54,9 @@ final class CacheExplainer {
             return EntryMetadata.isAtStartOf(head) && HashFields.isAbsent(head);
         }
         int start = EntryMetadata.isAtStartOf(head) ? EntryMetadata.LENGTH : 0;
-        return new String(head, start, head.length - start, StandardCharsets.ISO_8859_1).equals(NOTHING);
+        return new String(head, start, head.length - start, StandardCharsets.ISO_8859_1)
+                .strip()
+                .equals(NOTHING);
     }
 
     /** The mean of {@code -ln(rand)} is 1. */

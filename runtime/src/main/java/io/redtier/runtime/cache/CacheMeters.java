@@ -5,20 +5,29 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Counts hits, misses, loads and refreshes of one cache. Thread-safe. */
 final class CacheMeters {
     private static final String SAVED = "redtier.cache.saved";
+    private static final Set<Event> HITS = EnumSet.of(Event.HIT, Event.NEGATIVE_HIT, Event.NEAR_HIT, Event.STALE);
 
     private final Map<Event, Counter> counters = new EnumMap<>(Event.class);
     private final Timer loads;
+    private final String cache;
+    private final NotCachedReasons reasons;
+    private final boolean countsHits;
     private volatile int lastLoadMillis;
 
-    CacheMeters(String cache, MeterRegistry registry) {
+    /** @param countsHits false where only the caller can tell whether a found entry is usable */
+    CacheMeters(String cache, MeterRegistry registry, NotCachedReasons reasons, boolean countsHits) {
+        this.cache = cache;
+        this.reasons = reasons;
+        this.countsHits = countsHits;
         loads = registry.timer("redtier.cache.loads", "cache", cache);
         for (Event event : Event.values()) {
             counters.put(
@@ -41,9 +50,8 @@ final class CacheMeters {
     }
 
     private double savedSeconds() {
-        double hits = Stream.of(Event.HIT, Event.NEGATIVE_HIT, Event.NEAR_HIT, Event.STALE)
-                .mapToDouble(event -> counters.get(event).count())
-                .sum();
+        double hits =
+                HITS.stream().mapToDouble(event -> counters.get(event).count()).sum();
         return hits * loads.mean(TimeUnit.SECONDS);
     }
 
@@ -70,6 +78,12 @@ final class CacheMeters {
         /** A loaded value was not stored, since the key was invalidated meanwhile or the lease had expired. */
         DISCARDED,
         TOO_LARGE,
+        /** A value was not stored, because it would have come back altered. */
+        UNSTORABLE,
+        /** A call bypassed the cache, because other instances could not recognize its key. */
+        UNSTABLE_KEY,
+        /** An entry was not served, because it belongs to another key or type, or is not authentic. */
+        MISMATCH,
         /** A value was refreshed before it expired. */
         REFRESH,
         REFRESH_FAILED,
@@ -78,7 +92,15 @@ final class CacheMeters {
     }
 
     void count(Event event) {
-        counters.get(event).increment();
+        if (countsHits || !HITS.contains(event)) {
+            counters.get(event).increment();
+        }
+    }
+
+    /** Counts a result that was not cached, and reports the reason. */
+    void notCached(Event event, String reason) {
+        count(event);
+        reasons.add(cache, reason);
     }
 
     /** Counts a load; returns its duration in ms, rounded up. */

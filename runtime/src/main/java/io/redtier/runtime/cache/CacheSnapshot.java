@@ -6,6 +6,8 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.json.JsonFailures;
+import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.redis.RedisConnection;
 import java.io.IOException;
@@ -41,7 +43,7 @@ record CacheSnapshot<T>(
         String name,
         CacheEntry policy,
         RedisConnection redis,
-        ValueCodec<T> codec,
+        EntryCodec<T> codec,
         CacheMeters meters,
         Generations generations,
         NearCache<T> near,
@@ -120,14 +122,32 @@ record CacheSnapshot<T>(
     }
 
     /**
-     * Encodes a value; null if the policy does not allow to store it.
+     * Encodes a value; null if the policy does not allow to store it, or it would not come back whole.
      *
      * @param generation of the cache before the load
      * @param loadMillis duration of the load
      * @throws IllegalArgumentException if it cannot be written as JSON
      */
     Encoded<T> encode(T value, long generation, int loadMillis) {
-        return value == null && policy.negativeTtl() == null ? null : encode(value, generation, loadMillis, ttl(value));
+        return isUnwanted(value) ? null : encode(value, generation, loadMillis, ttl(value));
+    }
+
+    private boolean isUnwanted(T value) {
+        return codec.isAbsence(value) && policy.negativeTtl() == null;
+    }
+
+    /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
+    Encoded<T> encodeLoaded(T value, long generation, int loadMillis, Duration atMost) {
+        if (isUnwanted(value)) {
+            return null;
+        }
+        Duration ttl = ttl(value);
+        try {
+            return encode(value, generation, loadMillis, ttl.compareTo(atMost) <= 0 ? ttl : atMost);
+        } catch (IllegalArgumentException e) {
+            meters.notCached(Event.UNSTORABLE, JsonFailures.describe(value, e.getCause()));
+            return null;
+        }
     }
 
     /** As {@link #encode(Object, long, int)}, with a given ttl. */
@@ -135,20 +155,26 @@ record CacheSnapshot<T>(
         if (policy.suspended()) {
             return null;
         }
-        boolean early = value != null && EarlyRefresh.isWanted(policy);
+        boolean early = !codec.isAbsence(value) && EarlyRefresh.isWanted(policy);
         // A near cache must know when the value expires.
         boolean timed = early || near != null;
         EntryMetadata metadata =
                 new EntryMetadata(generation, timed ? clock.millis() + ttl.toMillis() : 0, early ? loadMillis : 0);
         try {
             List<byte[]> parts = codec.encode(value, metadata, policy.storage());
-            if (value != null
+            if (parts == null) {
+                return null;
+            }
+            if (!codec.isAbsence(value)
                     && size(parts) - (timed ? EntryMetadata.LENGTH : 0)
                             > policy.storage().maxValueSize()) {
                 meters.count(Event.TOO_LARGE);
                 return null;
             }
             return new Encoded<>(new Decoded<>(value, metadata), parts, ttl);
+        } catch (NotWholeException e) {
+            meters.notCached(Event.UNSTORABLE, e.getMessage());
+            return null;
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cache \"" + name + "\" cannot write a value of this type as JSON: " + e.getMessage(), e);
@@ -161,7 +187,7 @@ record CacheSnapshot<T>(
 
     /** The ttl of a value, with jitter so that values stored together do not expire together. */
     Duration ttl(T value) {
-        long full = (value == null ? policy.negativeTtl() : policy.ttl()).toMillis();
+        long full = (codec.isAbsence(value) ? policy.negativeTtl() : policy.ttl()).toMillis();
         long now = clock.millis();
         if (now < settledAt) {
             full = Math.min(full, settledAt - now);

@@ -21,7 +21,7 @@ final class CacheSnapshots<T> {
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
     private final String name;
-    private final ValueCodec<T> codec;
+    private final EntryCodec<T> codec;
     private final PolicyStore policies;
     private final CacheMeters meters;
     private final CacheWorkers workers;
@@ -37,7 +37,7 @@ final class CacheSnapshots<T> {
 
     CacheSnapshots(
             String name,
-            ValueCodec<T> codec,
+            EntryCodec<T> codec,
             PolicyStore policies,
             CacheMeters meters,
             CacheWorkers workers,

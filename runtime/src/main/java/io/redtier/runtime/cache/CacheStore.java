@@ -35,6 +35,7 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
     private static final long HEAD_LENGTH = EntryMetadata.LENGTH + 5;
 
     static final Script REFRESH = Script.load("cache_refresh");
+    static final Script JOIN = Script.load("cache_join");
     private static final Script HOLD = Script.load("cache_hold");
     private static final Script WRITTEN = Script.load("cache_written");
     private static final String NOBODY = "";
@@ -100,6 +101,15 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
 
     ScriptBatch.Call refreshCall(String owner, Duration lease, long leftMillis) {
         return call(bytes(owner), bytes(lease.toMillis()), bytes(leftMillis));
+    }
+
+    /** Takes a lease that excludes nobody, or joins that of another load. Returns its owner; empty while the origin is written. */
+    byte[] joinLease(String owner, Duration lease) {
+        return (byte[]) eval(JOIN, joinCall(owner, lease));
+    }
+
+    ScriptBatch.Call joinCall(String owner, Duration lease) {
+        return call(bytes(owner), bytes(lease.toMillis()));
     }
 
     /** Stores a loaded value, if the lease is still held. */

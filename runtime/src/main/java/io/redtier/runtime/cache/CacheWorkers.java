@@ -4,6 +4,7 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,7 @@ public final class CacheWorkers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWorkers.class);
 
     private final PolicyStore policies;
+    private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final ExecutorService loaders;
     private final ScheduledExecutorService renewals;
@@ -44,13 +46,16 @@ public final class CacheWorkers implements AutoCloseable {
      */
     public CacheWorkers(PolicyStore policies, Time time) {
         this.policies = policies;
+        this.notCached = new NotCachedReasons(time.clock());
+        policies.reports().notCached(notCached::recent);
         this.renewals = time.scheduler("redtier-cache-hold", 1);
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE_LIMIT), task -> {
-                    Thread thread = new Thread(task, "redtier-cache-load");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(QUEUE_LIMIT),
+                task -> DaemonThreads.create(task, "redtier-cache-load"));
         executor.allowCoreThreadTimeOut(true);
         this.loaders = executor;
     }
@@ -66,6 +71,10 @@ public final class CacheWorkers implements AutoCloseable {
                         : new Generations(redis, key, KeySchema.generationCopyKey(keyPrefix, cache)));
     }
 
+    NotCachedReasons notCached() {
+        return notCached;
+    }
+
     /** Runs background loads; rejects while too many wait. */
     Executor loaders() {
         return loaders;
@@ -79,7 +88,7 @@ public final class CacheWorkers implements AutoCloseable {
     /** Runs a long task in its own thread. */
     <R> CompletableFuture<R> start(String name, Callable<R> task) {
         CompletableFuture<R> result = new CompletableFuture<>();
-        Thread thread = new Thread(
+        Thread thread = DaemonThreads.create(
                 () -> {
                     try {
                         result.complete(task.call());
@@ -94,7 +103,6 @@ public final class CacheWorkers implements AutoCloseable {
                     }
                 },
                 name);
-        thread.setDaemon(true);
         threads.add(thread);
         thread.start();
         return result;

@@ -30,10 +30,19 @@ final class Compression {
 
     /** What was packed and stored from {@code start} on. */
     static byte[] unpack(byte[] stored, int start) throws IOException {
+        return unpack(stored, start, Integer.MAX_VALUE);
+    }
+
+    /** As {@link #unpack(byte[], int)}, and fails if decompression gives more than {@code maxBytes}. */
+    static byte[] unpack(byte[] stored, int start, int maxBytes) throws IOException {
         if (start < stored.length && stored[start] == GZIP) {
             try (GZIPInputStream gzip =
                     new GZIPInputStream(new ByteArrayInputStream(stored, start, stored.length - start))) {
-                return gzip.readAllBytes();
+                byte[] plain = gzip.readNBytes(Math.max(0, maxBytes));
+                if (gzip.read() >= 0) {
+                    throw new IOException("it has more than " + maxBytes + " bytes after decompression");
+                }
+                return plain;
             }
         }
         return start == 0 ? stored : Arrays.copyOfRange(stored, start, stored.length);

@@ -16,9 +16,22 @@ record EntryMetadata(long generation, long expiresAt, int loadMillis) {
     static final int LENGTH = 1 + Double.BYTES + Long.BYTES + Integer.BYTES;
     /** First byte; neither JSON nor gzip starts with it. */
     private static final byte MARK = 1;
+    /** First byte of an entry that only readers of labels may use, see {@link LabeledCodec}. */
+    private static final byte LABELED_MARK = 2;
 
     static boolean isAtStartOf(byte[] stored) {
         return stored.length >= LENGTH && stored[0] == MARK;
+    }
+
+    static boolean isAtStartOfLabeled(byte[] stored) {
+        return stored.length >= LENGTH && stored[0] == LABELED_MARK;
+    }
+
+    /** Puts the metadata in front of an entry that only readers of labels may use. */
+    byte[] beforeLabeled(byte[] entry) {
+        byte[] stored = before(entry);
+        stored[0] = LABELED_MARK;
+        return stored;
     }
 
     static EntryMetadata read(byte[] stored) {

@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
  * Reads one field of a value that is stored as a Redis Hash.
  *
  * @param snapshot  the cache
+ * @param codec     reads fields
  * @param refresher refreshes values that are about to expire
  */
-record FieldRead<T>(CacheSnapshot<T> snapshot, Refresher refresher) {
+record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher refresher) {
     private static final Logger LOG = LoggerFactory.getLogger(FieldRead.class);
 
     /** Reads the field; null if the whole value must be read instead. */
@@ -48,7 +49,7 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, Refresher refresher) {
         refresher.refreshIfDue(snapshot, key, metadata, loader);
         snapshot.meters().count(Event.HIT);
         try {
-            return new Lookup<>(snapshot.codec().decodeField(HashFields.field(parts, name), type), Source.HIT);
+            return new Lookup<>(codec.decodeField(HashFields.field(parts, name), type), Source.HIT);
         } catch (IOException e) {
             throw unreadable(snapshot.name(), field, e);
         }

@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -33,9 +34,7 @@ final class InvalidationListener implements AutoCloseable {
         this.policies = policies;
         this.cluster = cluster;
         this.channel = KeySchema.nearChannel(keyPrefix);
-        Thread thread = new Thread(this::listen, "redtier-near-" + channel);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create(this::listen, "redtier-near-" + channel).start();
     }
 
     /** A cache whose near cache is kept up to date. */

@@ -42,6 +42,11 @@ record LeasedLoad<T>(
                 snapshot.mark(key));
     }
 
+    /** Returns the same load under the lease of another owner. */
+    LeasedLoad<T> ownedBy(String other) {
+        return new LeasedLoad<>(snapshot, key, store, other, generation, mark);
+    }
+
     /**
      * Waits until the value appears, the caller may load, or {@code maxWait} is over.
      *
@@ -160,11 +165,7 @@ record LeasedLoad<T>(
 
     /** What is stored of a loaded value; null: nothing. */
     CacheSnapshot.Encoded<T> item(T value, int loadMillis, Duration atMost) {
-        if (value == null && snapshot.policy().negativeTtl() == null) {
-            return null;
-        }
-        Duration ttl = snapshot.ttl(value);
-        return snapshot.encode(value, generation, loadMillis, ttl.compareTo(atMost) <= 0 ? ttl : atMost);
+        return snapshot.encodeLoaded(value, generation, loadMillis, atMost);
     }
 
     void release() {

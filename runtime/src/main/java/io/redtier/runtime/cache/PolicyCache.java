@@ -53,11 +53,27 @@ public final class PolicyCache<T> implements Cache<T> {
             CacheWorkers workers,
             Time time) {
         this.name = name;
-        this.meters = new CacheMeters(name, registry);
+        this.meters = new CacheMeters(name, registry, workers.notCached(), true);
         this.codec = new ValueCodec<>(json, type);
         this.snapshots = new CacheSnapshots<>(name, codec, policies, meters, workers, time);
         this.workers = workers;
         this.refresher = new Refresher(workers.loaders());
+    }
+
+    /** @param codec reads single fields; null if {@link #getField} is never called */
+    PolicyCache(
+            String name,
+            ValueCodec<T> codec,
+            CacheMeters meters,
+            CacheSnapshots<T> snapshots,
+            Refresher refresher,
+            CacheWorkers workers) {
+        this.name = name;
+        this.codec = codec;
+        this.meters = meters;
+        this.snapshots = snapshots;
+        this.refresher = refresher;
+        this.workers = workers;
     }
 
     /** The same cache for callers that hold no thread while they wait. */
@@ -106,7 +122,7 @@ public final class PolicyCache<T> implements Cache<T> {
         CacheKeys.check(name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot != null && snapshot.isHash()) {
-            Lookup<F> found = new FieldRead<>(snapshot, refresher).read(key, field, type, loader);
+            Lookup<F> found = new FieldRead<>(snapshot, codec, refresher).read(key, field, type, loader);
             if (found != null) {
                 return found;
             }

@@ -42,7 +42,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             CacheWorkers workers,
             Time time) {
         this.name = name;
-        this.meters = new CacheMeters(name, registry);
+        this.meters = new CacheMeters(name, registry, workers.notCached(), true);
         this.snapshots = new CacheSnapshots<>(name, new ValueCodec<>(json, type), policies, meters, workers, time);
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import io.redtier.runtime.document.CacheEntry.Storage;
+import io.redtier.runtime.json.WholeJson;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,17 +13,17 @@ import java.util.List;
  * Encodes and decodes cached values: a String of JSON, or a Hash with a field for each property. Both may start with
  * {@link EntryMetadata}. JSON {@code null} stands for a cached absence.
  */
-final class ValueCodec<T> {
+final class ValueCodec<T> implements EntryCodec<T> {
     private static final byte[] NOTHING = {'n', 'u', 'l', 'l'};
 
     private final ObjectMapper json;
     private final JavaType type;
-    private final ObjectReader reader;
+    private final WholeJson<T> values;
 
     ValueCodec(ObjectMapper json, JavaType type) {
         this.json = json;
         this.type = type;
-        this.reader = json.readerFor(type);
+        this.values = new WholeJson<>(json, type);
     }
 
     /**
@@ -32,9 +33,9 @@ final class ValueCodec<T> {
      */
     record Decoded<T>(T value, EntryMetadata metadata) {}
 
-    /** The String as one part, or fields and values of a Hash in turn. */
-    List<byte[]> encode(T value, EntryMetadata metadata, Storage storage) throws IOException {
-        byte[] plain = value == null ? NOTHING : json.writerFor(type).writeValueAsBytes(value);
+    @Override
+    public List<byte[]> encode(T value, EntryMetadata metadata, Storage storage) throws IOException {
+        byte[] plain = value == null ? NOTHING : values.write(value);
         if (storage.format() == Storage.Format.Hash) {
             return HashFields.split(json.getFactory(), metadata, value == null ? null : plain, storage.compressAbove());
         }
@@ -42,8 +43,8 @@ final class ValueCodec<T> {
         return List.of(metadata.equals(EntryMetadata.NONE) ? packed : metadata.before(packed));
     }
 
-    /** Decodes an entry; null if there are no parts. */
-    Decoded<T> decode(List<byte[]> parts) throws IOException {
+    @Override
+    public Decoded<T> decode(List<byte[]> parts) throws IOException {
         if (parts.isEmpty()) {
             return null;
         }
@@ -52,13 +53,13 @@ final class ValueCodec<T> {
             boolean hasMetadata = EntryMetadata.isAtStartOf(stored);
             int start = hasMetadata ? EntryMetadata.LENGTH : 0;
             return new Decoded<>(
-                    read(Compression.unpack(stored, start), reader),
+                    values.read(Compression.unpack(stored, start)),
                     hasMetadata ? EntryMetadata.read(stored) : EntryMetadata.NONE);
         }
         Decoded<byte[]> joined = HashFields.join(parts);
         return joined == null
                 ? null
-                : new Decoded<>(joined.value() == null ? null : read(joined.value(), reader), joined.metadata());
+                : new Decoded<>(joined.value() == null ? null : values.read(joined.value()), joined.metadata());
     }
 
     /** Decodes a field of a stored Hash. */

@@ -18,12 +18,16 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheWorkers;
+import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
 import io.redtier.runtime.limit.ScriptedRateLimiter;
 import io.redtier.runtime.lock.LeaseLock;
 import io.redtier.runtime.lock.LockServices;
+import io.redtier.runtime.objects.ObjectCacheSettings;
+import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyFile;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
@@ -53,6 +57,9 @@ public final class HandleFactory implements AutoCloseable {
     private static final long FILE_INTERVAL_SECONDS = 2;
 
     private final ObjectMapper json;
+    /** For cached values: reads sets in their order. */
+    private final ObjectMapper cacheJson;
+
     private final MeterRegistry meters;
     private final Time time;
     private final BackgroundTasks backgroundTasks;
@@ -77,6 +84,7 @@ public final class HandleFactory implements AutoCloseable {
         SimpleMeterRegistry own = new SimpleMeterRegistry();
         RecentCounts counts = new RecentCounts(own, System::nanoTime);
         this.json = json;
+        this.cacheJson = WholeJson.keepingOrder(json);
         this.meters = new CompositeMeterRegistry().add(registry).add(own);
         this.time = time;
         this.backgroundTasks = new BackgroundTasks(time);
@@ -122,7 +130,7 @@ public final class HandleFactory implements AutoCloseable {
         @SuppressWarnings("unchecked")
         PolicyCache<T> cache = (PolicyCache<T>) caches.computeIfAbsent(
                 new CacheHandle(name, type),
-                handle -> new PolicyCache<>(name, json, type, policies, meters, cacheWorkers, time));
+                handle -> new PolicyCache<>(name, cacheJson, type, policies, meters, cacheWorkers, time));
         return cache;
     }
 
@@ -140,8 +148,18 @@ public final class HandleFactory implements AutoCloseable {
         @SuppressWarnings("unchecked")
         CacheSteps<T> found = (CacheSteps<T>) steps.computeIfAbsent(
                 new CacheHandle(name, type),
-                handle -> new PolicySteps<>(name, json, type, policies, meters, cacheWorkers, time));
+                handle -> new PolicySteps<>(name, cacheJson, type, policies, meters, cacheWorkers, time));
         return found;
+    }
+
+    /** Creates the caches of the integrations with frameworks. */
+    public ObjectCaches objectCaches(ObjectCacheSettings settings) {
+        ObjectCaches.Parts parts = new ObjectCaches.Parts(
+                name -> new LabeledCache(name, policies, meters, cacheWorkers, backgroundTasks.operations, time),
+                (name, type) -> new WriteBehindCache<>(values(name, type), changes(name, type)),
+                policies::signingKey,
+                backgroundTasks.operations.callbacks());
+        return new ObjectCaches(parts, cacheJson, settings, time);
     }
 
     private <T> PendingWrites<T> changes(String name, JavaType type) {

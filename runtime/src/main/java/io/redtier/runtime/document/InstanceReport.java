@@ -25,6 +25,8 @@ import java.util.Set;
  *                   are held, changes that are still to be written
  * @param untrustedProxies addresses that pass on requests of several clients and are not trusted, so that these count
  *                         as one; a few of them
+ * @param notCached by cache, why a result was recently not cached: a value that cannot be stored whole, or a key without
+ *                  a stable identity
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record InstanceReport(
@@ -35,7 +37,8 @@ public record InstanceReport(
         Map<String, CacheCounts> caches,
         Map<String, LimitCounts> limits,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> unfinished,
-        List<String> untrustedProxies) {
+        List<String> untrustedProxies,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notCached) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -45,6 +48,20 @@ public record InstanceReport(
         limits = limits == null ? Map.of() : Map.copyOf(limits);
         unfinished = unfinished == null ? Set.of() : Set.copyOf(unfinished);
         untrustedProxies = untrustedProxies == null ? List.of() : List.copyOf(untrustedProxies);
+        notCached = notCached == null ? Map.of() : Map.copyOf(notCached);
+    }
+
+    /** Creates the report of an instance that caches all its results. */
+    public InstanceReport(
+            String instance,
+            long generation,
+            String revision,
+            String error,
+            Map<String, CacheCounts> caches,
+            Map<String, LimitCounts> limits,
+            Set<String> unfinished,
+            List<String> untrustedProxies) {
+        this(instance, generation, revision, error, caches, limits, unfinished, untrustedProxies, Map.of());
     }
 
     /** Of an instance with nothing unfinished, that knows of no such proxies. */

@@ -6,6 +6,7 @@ import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
@@ -234,9 +235,7 @@ final class Lease implements LockHandle {
             return;
         }
         try {
-            Thread thread = new Thread(listener, "redtier-lock-lost");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.create(listener, "redtier-lock-lost").start();
         } catch (OutOfMemoryError e) {
             // No thread is available: delaying other renewals is better than losing this notification.
             listener.run();

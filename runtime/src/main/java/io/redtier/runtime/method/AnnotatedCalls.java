@@ -8,6 +8,7 @@ import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,10 @@ public final class AnnotatedCalls {
     private static final String ALL = "-";
     /** Packages of results whose work begins only after the method has returned. */
     private static final Set<String> LAZY = Set.of("reactor.core.publisher", "io.smallrye.mutiny");
+
+    /** On small machines the default executor of CompletableFuture starts threads that inherit thread-locals. */
+    private static final Executor TURNS =
+            Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-turn"));
 
     private final Redtier redtier;
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
@@ -114,7 +121,7 @@ public final class AnnotatedCalls {
         return delay.isZero()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(
-                        () -> {}, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS));
+                        () -> {}, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, TURNS));
     }
 
     /** Takes the lock without a thread; closing the handle does not wait either. */
@@ -123,20 +130,26 @@ public final class AnnotatedCalls {
     }
 
     /**
-     * Runs a method while it holds the lock.
+     * Runs a method while it holds the lock. A blocking method that is called from one with the same lock and key runs under
+     * that lock; an asynchronous one never does, because its work may outlast its caller.
      *
      * @param key      the evaluated key; null without one
      * @param returned type of the method's result: if it is a {@link CompletionStage}, the lock is held until that is complete
      * @return what the method returns
      */
     public Object whileLocked(Locked lock, Object key, Class<?> returned, Callable<?> method) throws Exception {
+        HeldLocks.Name name = new HeldLocks.Name(redtier, lock.value(), text(key));
+        boolean asynchronous = CompletionStage.class.isAssignableFrom(returned);
+        if (!asynchronous && HeldLocks.isHeld(name)) {
+            return method.call();
+        }
         // Whoever completes a stage may be an event loop, which must not wait for the release.
-        LockHandle held = CompletionStage.class.isAssignableFrom(returned)
+        LockHandle held = asynchronous
                 ? join(acquire(lock, key))
                 : locks.computeIfAbsent(lock.value(), redtier::lock).acquire(text(key));
         boolean goesOn = false;
         try {
-            Object result = method.call();
+            Object result = HeldLocks.call(name, held, method);
             if (result instanceof CompletionStage<?> stage) {
                 goesOn = true;
                 return stage.whenComplete((value, error) -> held.close());

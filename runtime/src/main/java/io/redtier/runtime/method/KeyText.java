@@ -6,7 +6,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +21,9 @@ public final class KeyText {
 
     private static final int LONGEST = 1024;
     private static final int HEAD = 900;
+    /** Sorts natural numbers by their value, as a TreeSet and mostly a HashSet iterate over them. */
+    private static final Comparator<String> SHORTEST_FIRST =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     private KeyText() {}
 
@@ -36,7 +41,7 @@ public final class KeyText {
 
     /** The parameters of a method, none or several; one alone is the key itself. */
     public static Several several(Object... parameters) {
-        return new Several(parts(Arrays.stream(parameters)));
+        return new Several(parts(Arrays.stream(parameters), false));
     }
 
     /**
@@ -45,15 +50,27 @@ public final class KeyText {
      * @throws IllegalArgumentException if another process may have another text for the same thing
      */
     public static String of(Object key) {
-        String text = plain(key);
+        return bounded(plain(key, false));
+    }
+
+    /** As {@link #of}, and the same for equal sets whatever their order of iteration. */
+    public static String ofSortedSets(Object key) {
+        return bounded(plain(key, true));
+    }
+
+    private static String bounded(String text) {
         if (text.isEmpty()) {
             return EMPTY;
         }
         return text.length() <= LONGEST ? text : text.substring(0, HEAD) + '#' + sha256(text);
     }
 
-    private static String parts(Stream<?> parts) {
-        return parts.map(KeyText::plain)
+    private static String parts(Stream<?> parts, boolean sortSets) {
+        return joined(parts.map(part -> plain(part, sortSets)));
+    }
+
+    private static String joined(Stream<String> parts) {
+        return parts
                 // Who chooses a text must not end its part.
                 .map(text -> text.replace("\\", "\\\\").replace(",", "\\,").replace(")", "\\)"))
                 .collect(Collectors.joining(",", SEVERAL, ")"));
@@ -68,7 +85,7 @@ public final class KeyText {
         }
     }
 
-    private static String plain(Object key) {
+    private static String plain(Object key, boolean sortSets) {
         if (key == null) {
             return "null";
         }
@@ -79,10 +96,14 @@ public final class KeyText {
             return several.text();
         }
         if (key instanceof Record record) {
-            return parts(Arrays.stream(record.getClass().getRecordComponents()).map(part -> value(part, record)));
+            return parts(
+                    Arrays.stream(record.getClass().getRecordComponents()).map(part -> value(part, record)), sortSets);
+        }
+        if (sortSets && key instanceof Set<?> set) {
+            return joined(set.stream().map(part -> plain(part, true)).sorted(SHORTEST_FIRST));
         }
         if (key instanceof Collection<?> all) {
-            return parts(all.stream());
+            return parts(all.stream(), sortSets);
         }
         if (key instanceof Number
                 || key instanceof Boolean

@@ -3,15 +3,17 @@ package io.redtier.runtime.policy;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /** Creates the reports of this instance for the operator. Thread-safe. */
-final class InstanceReports {
+public final class InstanceReports {
     private final String instanceName;
     private final RecentCounts counts;
     private volatile Supplier<List<String>> untrustedProxies = List::of;
+    private volatile Supplier<Map<String, String>> notCached = Map::of;
 
     /** @param counts what the instance did in the last minute */
     InstanceReports(String instanceName, RecentCounts counts) {
@@ -21,6 +23,11 @@ final class InstanceReports {
 
     void untrustedProxies(Supplier<List<String>> source) {
         untrustedProxies = source;
+    }
+
+    /** Sets the source of {@link InstanceReport#notCached}; it must not block. */
+    public void notCached(Supplier<Map<String, String>> source) {
+        notCached = source;
     }
 
     /**
@@ -36,6 +43,7 @@ final class InstanceReports {
                 counts.caches(),
                 counts.limits(),
                 unfinished,
-                untrustedProxies.get());
+                untrustedProxies.get(),
+                notCached.get());
     }
 }

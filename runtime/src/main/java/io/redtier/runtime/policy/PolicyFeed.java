@@ -5,6 +5,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,9 +195,7 @@ final class PolicyFeed implements AutoCloseable {
     }
 
     private static void startThread(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create(task, name).start();
     }
 
     private void tell() {

@@ -112,6 +112,11 @@ public final class PolicyStore implements AutoCloseable {
         return reports.create(active.document(), lastError(), unfinished);
     }
 
+    /** Returns the source of this instance's reports. */
+    public InstanceReports reports() {
+        return reports;
+    }
+
     /** Sets the source of {@link InstanceReport#untrustedProxies}; it must not block. */
     public void reportUntrustedProxies(Supplier<List<String>> source) {
         reports.untrustedProxies(source);
@@ -158,7 +163,7 @@ public final class PolicyStore implements AutoCloseable {
     }
 
     /** The key that verifies documents in Redis; empty without one. */
-    Optional<String> signingKey() {
+    public Optional<String> signingKey() {
         return signingKey.read();
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.runtime.policy;
 
+import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.Optional;
 
@@ -68,6 +69,10 @@ final class Precedence {
         }
         if (offered.equals(present)) {
             return Outcome.KEEP;
+        }
+        // Generation 0 is that of policies from the application's properties, which yield to any mounted document.
+        if (present.generation() == 0 && present.workload().namespace().equals(DeclaredPolicies.NAMESPACE)) {
+            return Outcome.TAKE;
         }
         if (overrules && offered.generation() >= vouched) {
             return Outcome.TAKE;

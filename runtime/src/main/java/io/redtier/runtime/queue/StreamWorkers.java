@@ -9,6 +9,7 @@ import io.redtier.runtime.queue.QueueStore.Reservation;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.redis.PubSubNotifier;
 import io.redtier.runtime.redis.Subscription.Topic;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -289,8 +290,6 @@ final class StreamWorkers<T> implements Workers {
     }
 
     private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        return DaemonThreads.create(task, name);
     }
 }

@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.CallQueue.Kind;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,11 +28,12 @@ public final class AsyncCalls implements AutoCloseable {
 
     /** The queues bound their number. */
     private final ExecutorService senders = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                Thread thread = new Thread(task, "redtier-async-calls");
-                thread.setDaemon(true);
-                return thread;
-            });
+            0,
+            Integer.MAX_VALUE,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            task -> DaemonThreads.create(task, "redtier-async-calls"));
 
     private final Executor callbacks;
     private final ScheduledExecutorService timer;

@@ -12,11 +12,11 @@ import redis.clients.jedis.RedisCredentials;
  * that a rotated password is used as soon as it is mounted.
  */
 final class Binding {
-    private final Path directory;
+    private final ConnectionSettings settings;
     private final String prefix;
 
-    Binding(Path directory, String prefix) {
-        this.directory = directory;
+    Binding(ConnectionSettings settings, String prefix) {
+        this.settings = settings;
         this.prefix = prefix;
     }
 
@@ -47,7 +47,11 @@ final class Binding {
     }
 
     private String read(String entry) {
-        Path file = directory.resolve(prefix + entry);
+        String declared = settings.bindingEntries().apply(prefix + entry);
+        if (declared != null) {
+            return declared;
+        }
+        Path file = settings.bindingDirectory().resolve(prefix + entry);
         try {
             String content = Files.readString(file).strip();
             return content.isEmpty() ? null : content;

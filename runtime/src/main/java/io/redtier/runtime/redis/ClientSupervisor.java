@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,11 +50,8 @@ final class ClientSupervisor implements AutoCloseable {
         this.factory = factory;
         this.healthy = healthy;
         this.replaced = replaced;
-        this.worker = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "redtier-connect-" + cluster);
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.worker = Executors.newSingleThreadScheduledExecutor(
+                task -> DaemonThreads.create(task, "redtier-connect-" + cluster));
         startRepair();
         Future<?> unused =
                 worker.scheduleWithFixedDelay(this::check, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);

@@ -41,7 +41,7 @@ final class Clients {
      */
     static UnifiedJedis create(
             ClusterEntry cluster, ConnectionSettings settings, ClusterNodes nodes, Consumer<Primaries> found) {
-        Binding binding = new Binding(settings.bindingDirectory(), cluster.bindingPath());
+        Binding binding = new Binding(settings, cluster.bindingPath());
         if (cluster.tls() || binding.authorities() == null) {
             return create(cluster, settings, binding, nodes, found);
         }
@@ -112,7 +112,9 @@ final class Clients {
                 settings.bindingDirectory(),
                 settings.commandTimeout().dividedBy(2),
                 settings.maxConnections(),
-                settings.sharing());
+                settings.sharing(),
+                Duration.ZERO,
+                settings.bindingEntries());
         JedisClientConfig config = config(cluster, half);
         if (cluster.mode() == ClusterEntry.Mode.Cluster) {
             config = DefaultJedisClientConfig.builder()
@@ -137,7 +139,7 @@ final class Clients {
 
     /** How a connection of its own to Redis is made. */
     static JedisClientConfig config(ClusterEntry cluster, ConnectionSettings settings) {
-        Binding binding = new Binding(settings.bindingDirectory(), cluster.bindingPath());
+        Binding binding = new Binding(settings, cluster.bindingPath());
         return config(cluster, settings, binding, binding::forRedis);
     }
 

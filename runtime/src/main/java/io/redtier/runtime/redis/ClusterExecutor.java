@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -54,11 +55,8 @@ final class ClusterExecutor implements CommandExecutor {
     private final ClusterNodes nodes;
     private final Map<String, Node> dispatchers = new ConcurrentHashMap<>();
     private final AtomicBoolean refreshing = new AtomicBoolean();
-    private final ScheduledExecutorService refresher = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "redtier-slots");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService refresher =
+            Executors.newSingleThreadScheduledExecutor(task -> DaemonThreads.create(task, "redtier-slots"));
 
     /**
      * @param cluster connections to its nodes; closed with this

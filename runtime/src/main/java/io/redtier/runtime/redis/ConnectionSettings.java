@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Function;
 
 /**
  * Settings that all connections share.
@@ -11,9 +12,21 @@ import java.time.Duration;
  * @param maxConnections   connections per cluster, 1 or more
  * @param sharing          whether calls that come at the same time are sent together
  * @param retryFor         how long {@link RedisConnection.Repeat#PATIENT} calls are tried again
+ * @param bindingEntries gives an entry of the binding by its file name, or null to have the file read
  */
 public record ConnectionSettings(
-        Path bindingDirectory, Duration commandTimeout, int maxConnections, boolean sharing, Duration retryFor) {
+        Path bindingDirectory,
+        Duration commandTimeout,
+        int maxConnections,
+        boolean sharing,
+        Duration retryFor,
+        Function<String, String> bindingEntries) {
+    /** Creates settings whose credentials are all in files. */
+    public ConnectionSettings(
+            Path bindingDirectory, Duration commandTimeout, int maxConnections, boolean sharing, Duration retryFor) {
+        this(bindingDirectory, commandTimeout, maxConnections, sharing, retryFor, entry -> null);
+    }
+
     /** Without patience. */
     public ConnectionSettings(Path bindingDirectory, Duration commandTimeout, int maxConnections, boolean sharing) {
         this(bindingDirectory, commandTimeout, maxConnections, sharing, Duration.ZERO);

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -20,12 +21,13 @@ final class PlatformThreads {
     private static final MethodHandle IS_VIRTUAL = isVirtual();
 
     /** As many as there are shared connections in use at the same time. */
-    private static final ExecutorService LENT =
-            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                Thread thread = new Thread(task, "redtier-calls");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private static final ExecutorService LENT = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            task -> DaemonThreads.create(task, "redtier-calls"));
 
     /** Enough for work that never waits. */
     private static final ExecutorService ONE = one();
@@ -33,12 +35,13 @@ final class PlatformThreads {
     private PlatformThreads() {}
 
     private static ExecutorService one() {
-        ThreadPoolExecutor executor =
-                new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "redtier-connections");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor executor = new ThreadPoolExecutor(
+                1,
+                1,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> DaemonThreads.create(task, "redtier-connections"));
         executor.allowCoreThreadTimeOut(true);
         return executor;
     }

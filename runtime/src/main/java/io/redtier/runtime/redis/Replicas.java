@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -118,11 +119,8 @@ final class Replicas implements AutoCloseable {
 
     private synchronized void watch() {
         if (worker == null && !closed) {
-            worker = Executors.newSingleThreadScheduledExecutor(task -> {
-                Thread thread = new Thread(task, "redtier-replicas-" + cluster);
-                thread.setDaemon(true);
-                return thread;
-            });
+            worker = Executors.newSingleThreadScheduledExecutor(
+                    task -> DaemonThreads.create(task, "redtier-replicas-" + cluster));
             Future<?> unused = worker.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +32,8 @@ final class SentinelConnections extends SentineledConnectionProvider {
     public void close() {
         super.close();
         List<SentinelListener> listeners = List.copyOf(sentinelListeners);
-        Thread thread = new Thread(() -> listeners.forEach(SentinelConnections::end), "redtier-sentinels-end");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create(() -> listeners.forEach(SentinelConnections::end), "redtier-sentinels-end")
+                .start();
     }
 
     private static void end(SentinelListener listener) {

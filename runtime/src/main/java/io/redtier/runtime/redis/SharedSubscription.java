@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,9 +49,7 @@ final class SharedSubscription implements AutoCloseable {
         listeners.put(channel, listener);
         if (!running && !isClosed()) {
             running = true;
-            Thread thread = new Thread(this::listen, "redtier-signals");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.create(this::listen, "redtier-signals").start();
         }
         syncChannels();
     }

@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -55,8 +56,7 @@ public final class Subscription implements AutoCloseable {
      */
     public static Subscription start(String thread, Supplier<Topic> topics, Listener listener) {
         Subscription subscription = new Subscription(topics, listener);
-        Thread started = new Thread(subscription::listen, thread);
-        started.setDaemon(true);
+        Thread started = DaemonThreads.create(subscription::listen, thread);
         started.start();
         return subscription;
     }

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Tags;
 import io.redtier.runtime.BatchWriter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.WriteBehind.Stats;
+import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,10 +46,9 @@ final class Flusher<T> implements AutoCloseable {
         PendingGauges gauges = new PendingGauges(pendingWrites.cache(), stats, meters);
         for (int i = 0; i < Partition.COUNT; i++) {
             Runnable each = i == 0 ? gauges::update : () -> {};
-            Thread thread = new Thread(
+            Thread thread = DaemonThreads.create(
                     new PartitionFlusher<>(i, pendingWrites, round, renewals, closed, each),
                     "redtier-flush-" + pendingWrites.cache() + "-" + i);
-            thread.setDaemon(true);
             threads.add(thread);
         }
     }

@@ -8,6 +8,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.CacheEntry.WriteBehind;
 import io.redtier.runtime.json.TypedJson;
+import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Records and finds the pending changes of one cache, in current and previous locations. Thread-safe. */
 public final class PendingWrites<T> {
@@ -24,6 +26,7 @@ public final class PendingWrites<T> {
 
     private final String cache;
     private final TypedJson<T> json;
+    private final Supplier<WholeJson<T>> checked;
     private final PolicyStore policies;
     private final PreviousWriteLocations earlier;
 
@@ -38,6 +41,7 @@ public final class PendingWrites<T> {
             String cache, ObjectMapper json, JavaType type, PolicyStore policies, PreviousWriteLocations earlier) {
         this.cache = cache;
         this.json = new TypedJson<>("cache \"" + cache + '"', json, type);
+        this.checked = () -> new WholeJson<>(json, type);
         this.policies = policies;
         this.earlier = earlier;
     }
@@ -48,6 +52,11 @@ public final class PendingWrites<T> {
 
     T read(byte[] value) throws IOException {
         return json.read(value);
+    }
+
+    /** As {@link #read}, and fails if the change was recorded as another type. */
+    T readChecked(byte[] value) throws IOException {
+        return checked.get().read(value);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.WarmUpKeys;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -82,6 +83,22 @@ public final class WriteBehindCache<T> implements Cache<T> {
         return all;
     }
 
+    /** Returns whether changes are written behind, or some are left from an earlier policy. */
+    public boolean keepsChanges() {
+        return !sites().isEmpty();
+    }
+
+    /** Returns the change of a key that waits to be written; null if there is none, or it is of another type. */
+    public Lookup<T> pending(String key) {
+        byte[] waiting = waiting(sites(), key);
+        try {
+            return waiting == null ? null : new Lookup<>(pendingWrites.readChecked(waiting), Lookup.Source.HIT);
+        } catch (IOException e) {
+            LOG.debug("cache \"{}\" does not serve a pending change: {}", pendingWrites.cache(), e.getMessage());
+            return null;
+        }
+    }
+
     /** The pending change of a key; null if there is none or Redis does not answer. */
     byte[] waiting(List<Site> sites, String key) {
         for (Site site : sites) {
@@ -126,7 +143,7 @@ public final class WriteBehindCache<T> implements Cache<T> {
      * Records a change for later; returns whether it did. After a change of the strategy it still does if an older
      * change of the key is pending, which would overwrite this one.
      */
-    boolean isNoted(String key, T value) {
+    public boolean isNoted(String key, T value) {
         Site site = pendingWrites.siteOfNew();
         if (site != null) {
             pendingWrites.append(site, key, value);

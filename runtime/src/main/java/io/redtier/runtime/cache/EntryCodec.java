@@ -1,0 +1,20 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.Storage;
+import java.io.IOException;
+import java.util.List;
+
+/** Converts between cached values and what Redis stores for them. */
+interface EntryCodec<T> {
+    /** Returns the String as one part, or the fields and values of a Hash in turn; null if nothing is to be stored. */
+    List<byte[]> encode(T value, EntryMetadata metadata, Storage storage) throws IOException;
+
+    /** Decodes an entry; null if there are no parts. */
+    Decoded<T> decode(List<byte[]> parts) throws IOException;
+
+    /** Returns whether a value says that there is no such thing, so that {@code negativeTtl} applies. */
+    default boolean isAbsence(T value) {
+        return value == null;
+    }
+}

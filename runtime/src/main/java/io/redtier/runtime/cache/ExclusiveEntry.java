@@ -1,0 +1,77 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** Writes an entry only if there is no usable one. The lease of the key makes one of all concurrent callers the writer. */
+public final class ExclusiveEntry {
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Lets the lease of a process that has died expire. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private final CacheSnapshot<LabeledEntry> snapshot;
+    private final String key;
+
+    ExclusiveEntry(CacheSnapshot<LabeledEntry> snapshot, String key) {
+        this.snapshot = snapshot;
+        this.key = key;
+    }
+
+    /**
+     * Returns the existing value, or null after writing. Also returns null, without writing, if Redis is unavailable or
+     * another caller keeps the lease for longer than the policy's {@code lease}.
+     *
+     * @param existing gives the usable value for what is cached (null if nothing is), or null if there is none
+     * @param diverted writes the value elsewhere and returns true, or returns false to have {@code entry} stored
+     * @throws RedisUnavailableException with {@code onRedisFailure: Fail}, or if {@code diverted} throws it
+     */
+    public <V> V putIfAbsent(Function<Lookup<LabeledEntry>, V> existing, BooleanSupplier diverted, LabeledEntry entry) {
+        long deadline = System.nanoTime() + snapshot.lease().plus(GRACE).toNanos();
+        do {
+            LeasedLoad<LabeledEntry> load = LeasedLoad.of(snapshot, key);
+            boolean leased;
+            V found;
+            try {
+                leased = load.store().takeLeaseToRefresh(load.owner(), snapshot.lease(), Long.MAX_VALUE);
+                Decoded<LabeledEntry> cached = LabeledCache.read(snapshot, key, ReadFrom.Primary);
+                found = existing.apply(cached == null ? null : CacheSnapshot.lookup(cached));
+            } catch (RedisUnavailableException e) {
+                snapshot.failIfConfigured(e);
+                boolean unused = diverted.getAsBoolean();
+                return null;
+            }
+            if (leased && (found != null || write(load, diverted, entry))) {
+                load.release();
+                return found;
+            }
+            if (found != null) {
+                return found;
+            }
+        } while (System.nanoTime() - deadline < 0 && LeasedLoad.pauseUntil(System.nanoTime() + PAUSE_NANOS));
+        boolean unused = diverted.getAsBoolean();
+        return null;
+    }
+
+    /** Returns false if the lease was lost, so that another caller may have written. */
+    private boolean write(LeasedLoad<LabeledEntry> load, BooleanSupplier diverted, LabeledEntry entry) {
+        if (diverted.getAsBoolean()) {
+            return true;
+        }
+        CacheSnapshot.Encoded<LabeledEntry> encoded =
+                snapshot.encode(entry, snapshot.generations().current(), 0);
+        try {
+            return encoded == null || load.store().storeUnderLease(load.owner(), encoded.parts(), encoded.ttl());
+        } catch (RedisUnavailableException e) {
+            snapshot.failIfConfigured(e);
+            return true;
+        } finally {
+            snapshot.invalidateNear(key);
+        }
+    }
+}

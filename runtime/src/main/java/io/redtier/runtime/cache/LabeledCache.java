@@ -1,0 +1,251 @@
+package io.redtier.runtime.cache;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.runtime.AsyncCache;
+import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.Cache;
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.Time;
+import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.policy.PolicyStore;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+
+/**
+ * The entries of one cache in their encoded form, for the integrations with frameworks. The caller decodes an entry and
+ * then says whether it was a hit. The near cache holds encoded entries, so callers never share a mutable value. Loaders
+ * that return null store nothing. Thread-safe.
+ */
+public final class LabeledCache {
+    private final CacheMeters meters;
+    private final CacheSnapshots<LabeledEntry> snapshots;
+    private final AsyncOperations operations;
+    private final AsyncLoads loads;
+    /** Refreshes in the thread of the caller, whose context the method may need. */
+    private final Refresher refresher = new Refresher(Runnable::run);
+
+    private final PolicyCache<LabeledEntry> blocking;
+    private final AsyncCache<LabeledEntry> async;
+
+    public LabeledCache(
+            String name,
+            PolicyStore policies,
+            MeterRegistry registry,
+            CacheWorkers workers,
+            AsyncOperations operations,
+            Time time) {
+        this.meters = new CacheMeters(name, registry, workers.notCached(), true);
+        CacheMeters withoutHits = new CacheMeters(name, registry, workers.notCached(), false);
+        this.snapshots = new CacheSnapshots<>(name, new LabeledCodec(), policies, withoutHits, workers, time);
+        this.operations = operations;
+        this.loads = new AsyncLoads(operations);
+        this.blocking = new PolicyCache<>(name, null, withoutHits, snapshots, refresher, workers);
+        this.async = blocking.async(operations);
+    }
+
+    /** Returns the cache for whole operations; it has no fields to read. */
+    public Cache<LabeledEntry> blocking() {
+        return blocking;
+    }
+
+    /** Returns the cache for callers that must not block. Loaders run in threads of the library. */
+    public AsyncCache<LabeledEntry> async() {
+        return async;
+    }
+
+    /** Returns whether the policy document names this cache. */
+    public boolean hasPolicy() {
+        return snapshots.current() != null;
+    }
+
+    /** Returns whether entries are read and stored: the cache has a policy and is not suspended. */
+    public boolean isActive() {
+        return snapshots.readable() != null;
+    }
+
+    /**
+     * Returns the cached entry, or null.
+     *
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
+     */
+    public Lookup<LabeledEntry> find(String key) {
+        CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+        Lookup<LabeledEntry> near = snapshot == null ? null : snapshot.nearHit(key);
+        if (snapshot == null || near != null) {
+            return near;
+        }
+        try {
+            return lookup(read(snapshot, key, snapshot.policy().readFrom()));
+        } catch (RedisUnavailableException e) {
+            snapshot.failIfConfigured(e);
+            return snapshot.stale(key);
+        }
+    }
+
+    static Decoded<LabeledEntry> read(CacheSnapshot<LabeledEntry> snapshot, String key, ReadFrom from) {
+        CacheStore store = snapshot.store(key);
+        NearCache.Mark mark = snapshot.mark(key);
+        return kept(snapshot, key, store, mark, snapshot.read(store, from));
+    }
+
+    private static Decoded<LabeledEntry> kept(
+            CacheSnapshot<LabeledEntry> snapshot,
+            String key,
+            CacheStore store,
+            NearCache.Mark mark,
+            List<byte[]> parts) {
+        Decoded<LabeledEntry> found = snapshot.decode(store, parts);
+        if (found != null) {
+            snapshot.keepNear(key, store, mark, found);
+        }
+        return found;
+    }
+
+    private static Lookup<LabeledEntry> lookup(Decoded<LabeledEntry> found) {
+        return found == null ? null : CacheSnapshot.lookup(found);
+    }
+
+    /** As {@link #find}, without blocking. */
+    public CompletableFuture<Lookup<LabeledEntry>> findAsync(String key) {
+        return operations.run(() -> {
+            CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+            Lookup<LabeledEntry> near = snapshot == null ? null : snapshot.nearHit(key);
+            if (snapshot == null || near != null) {
+                return CompletableFuture.completedFuture(near);
+            }
+            CacheStore store = snapshot.store(key);
+            NearCache.Mark mark = snapshot.mark(key);
+            ReadFrom from = snapshot.policy().readFrom();
+            CompletableFuture<Void> generation = snapshot.generations().refresh(operations.calls(), from);
+            return operations
+                    .calls()
+                    .read(snapshot.redis(), from, store.valueKey(), store.hash())
+                    .thenCombine(generation, (parts, refreshed) -> lookup(kept(snapshot, key, store, mark, parts)))
+                    .exceptionally(failure -> {
+                        if (!(AsyncOperations.cause(failure) instanceof RedisUnavailableException e)) {
+                            throw new CompletionException(AsyncOperations.cause(failure));
+                        }
+                        snapshot.failIfConfigured(e);
+                        return snapshot.stale(key);
+                    });
+        });
+    }
+
+    /**
+     * As {@link AsyncCache#get}, but blocks for up to two round trips so that the loader starts in the calling thread. A
+     * caller that has to wait for another load does so without blocking.
+     */
+    public CompletionStage<Lookup<LabeledEntry>> getInCallingThread(String key, AsyncCacheLoader<LabeledEntry> loader) {
+        CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+        Lookup<LabeledEntry> near = snapshot == null ? null : snapshot.nearHit(key);
+        if (snapshot == null || near != null) {
+            return near == null ? bypass(key, loader) : CompletableFuture.completedFuture(near);
+        }
+        LeasedLoad<LabeledEntry> load;
+        CacheStore.MissAction action;
+        try {
+            Decoded<LabeledEntry> found = read(snapshot, key, snapshot.policy().readFrom());
+            if (found != null) {
+                refreshIfDue(snapshot, key, found, loader);
+                return CompletableFuture.completedFuture(lookup(found));
+            }
+            load = LeasedLoad.of(snapshot, key);
+            action = load.tryAcquire().action();
+        } catch (RedisUnavailableException e) {
+            snapshot.failIfConfigured(e);
+            Lookup<LabeledEntry> stale = snapshot.stale(key);
+            return stale == null ? bypass(key, loader) : CompletableFuture.completedFuture(stale);
+        }
+        return switch (action) {
+            case LOAD_AND_STORE -> operations.run(() -> loads.load(load, loader));
+            case LOAD -> bypass(key, loader);
+            case WAIT, READ, READ_AGAIN -> async.get(key, loader);
+        };
+    }
+
+    private void refreshIfDue(
+            CacheSnapshot<LabeledEntry> snapshot,
+            String key,
+            Decoded<LabeledEntry> found,
+            AsyncCacheLoader<LabeledEntry> loader) {
+        long left = refresher.begin(snapshot, key, found.metadata());
+        if (left < 0) {
+            return;
+        }
+        try {
+            LeasedLoad<LabeledEntry> load = LeasedLoad.of(snapshot, key);
+            if (load.store().takeLeaseToRefresh(load.owner(), snapshot.lease(), left)) {
+                Future<?> unused = loads.load(load, loader).whenComplete((loaded, failure) -> {
+                    if (failure == null) {
+                        meters.count(Event.REFRESH);
+                    } else {
+                        refresher.failed(snapshot, failure);
+                    }
+                });
+            }
+        } catch (RedisUnavailableException e) {
+            refresher.failed(snapshot, e);
+        } finally {
+            refresher.end(key);
+        }
+    }
+
+    private CompletionStage<Lookup<LabeledEntry>> bypass(String key, AsyncCacheLoader<LabeledEntry> loader) {
+        countBypass();
+        return loader.load(key).thenApply(entry -> new Lookup<>(entry, Source.BYPASS));
+    }
+
+    /** Begins a load that neither waits for others nor makes them wait. */
+    public SharedLoad beginLoad(String key) {
+        return SharedLoad.begin(snapshots.readable(), key);
+    }
+
+    /** As {@link #beginLoad}, without blocking. */
+    public CompletableFuture<SharedLoad> beginLoadAsync(String key) {
+        return operations.run(() -> SharedLoad.begin(snapshots.readable(), key, operations.calls()));
+    }
+
+    /** Returns exclusive access to an entry; null if the cache is not active. */
+    public ExclusiveEntry exclusive(String key) {
+        CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+        return snapshot == null ? null : new ExclusiveEntry(snapshot, key);
+    }
+
+    /** Counts an entry that was served. */
+    public void countHit(Lookup<LabeledEntry> found) {
+        meters.count(
+                switch (found.source()) {
+                    case NEAR_HIT -> Event.NEAR_HIT;
+                    case STALE -> Event.STALE;
+                    default -> found.value().isAbsence() ? Event.NEGATIVE_HIT : Event.HIT;
+                });
+    }
+
+    /** Counts an entry that belongs to another key or type, or is not authentic. */
+    public void countMismatch() {
+        meters.count(Event.MISMATCH);
+    }
+
+    /** Counts a call that went to its method without the cache. */
+    public void countBypass() {
+        meters.count(Event.BYPASS);
+    }
+
+    /** Counts and reports a value that cannot be stored whole. */
+    public void reportUnstorable(String reason) {
+        meters.notCached(Event.UNSTORABLE, reason);
+    }
+
+    /** Counts and reports a key that other instances could not recognize. */
+    public void reportUnstableKey(String reason) {
+        meters.notCached(Event.UNSTABLE_KEY, reason);
+    }
+}

@@ -1,0 +1,38 @@
+package io.redtier.runtime.cache;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * A cache entry of a Spring or Quarkus application, still encoded.
+ *
+ * @param form  how the body is encoded, and who may read it
+ * @param label says which key and type the entry belongs to; empty if the plain library or version 0.2.0 wrote it
+ * @param body  the value
+ */
+public record LabeledEntry(Form form, byte[] label, byte[] body) {
+    /** The most bytes of a body after decompression. */
+    public static final int MAX_BODY = 64 << 20;
+
+    private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
+
+    /** The ordinal is stored. */
+    public enum Form {
+        /** JSON that every client can read. */
+        JSON,
+        /** JSON that is hidden from clients which ignore labels, because they would serve it for another key. */
+        HIDDEN_JSON,
+        /** A serialized object graph. */
+        OBJECTS
+    }
+
+    /** Returns an entry that says that there is no such thing. */
+    public static LabeledEntry absence(Form form, byte[] label) {
+        return new LabeledEntry(form, label, NULL);
+    }
+
+    /** Returns whether the entry says that there is no such thing. */
+    public boolean isAbsence() {
+        return form != Form.OBJECTS && Arrays.equals(body, NULL);
+    }
+}

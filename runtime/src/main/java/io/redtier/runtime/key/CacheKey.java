@@ -1,0 +1,77 @@
+package io.redtier.runtime.key;
+
+import io.redtier.runtime.method.KeyText;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The key of a Spring or Quarkus cache as Redis and other instances know it. A key that version 0.2.0 accepted keeps its
+ * text, so that evictions of both versions reach each other. Several keys can have the same text; the identity tells
+ * them apart.
+ *
+ * @param text     the key in Redis, without prefix
+ * @param identity equal exactly for equal keys
+ * @param isSimple whether the text is made of scalars only, so that clients which know only the text may share the entry
+ */
+public record CacheKey(String text, String identity, boolean isSimple) {
+    private static final int DIGEST_BYTES = 16;
+
+    /** Returns the key for an object that the application uses as one. */
+    public static CacheKey of(Object key) throws UnstableKeyException {
+        String identity;
+        try {
+            identity = KeyIdentity.of(key);
+        } catch (RuntimeException e) {
+            // Such as a lazy collection whose session is closed.
+            throw new UnstableKeyException(
+                    key.getClass(), "cannot be read (" + e.getClass().getName() + ")", true);
+        }
+        String text = readableText(key, true);
+        if (text == null) {
+            return new CacheKey(
+                    '#' + HexFormat.of().formatHex(Digests.sha256(identity), 0, DIGEST_BYTES), identity, false);
+        }
+        boolean simple = key instanceof KeyParts several
+                ? Arrays.stream(several.parts()).allMatch(part -> isScalar(part) && !"null".equals(part))
+                : isScalar(key);
+        return new CacheKey(text, identity, simple);
+    }
+
+    /**
+     * Returns the text under which write-behind hands a change to the application's writer.
+     *
+     * @throws IllegalArgumentException if the key has no readable text
+     */
+    public static String textForWriter(Object key) {
+        return KeyText.ofSortedSets(asList(key));
+    }
+
+    /** Returns the text that version 0.2.0 uses for the key, if it differs: that version does not sort sets. */
+    public Optional<String> otherText(Object key) {
+        return Optional.ofNullable(isSimple ? null : readableText(key, false)).filter(other -> !other.equals(text));
+    }
+
+    private static String readableText(Object key, boolean sortSets) {
+        try {
+            return sortSets ? textForWriter(key) : KeyText.of(asList(key));
+        } catch (IllegalArgumentException notAcceptedByKeyText) {
+            return null;
+        }
+    }
+
+    private static Object asList(Object key) {
+        return key instanceof KeyParts several ? Arrays.asList(several.parts()) : key;
+    }
+
+    private static boolean isScalar(Object key) {
+        return key instanceof String
+                || key instanceof Number
+                || key instanceof Boolean
+                || key instanceof Character
+                || key instanceof Enum<?>
+                || key instanceof UUID
+                || key != null && key.getClass().getPackageName().equals("java.time");
+    }
+}

@@ -1,0 +1,2 @@
+/** Gives the keys of Spring and Quarkus caches an identity that is the same in every process. Internal. */
+package io.redtier.runtime.key;

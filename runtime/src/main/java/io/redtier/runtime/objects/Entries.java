@@ -1,0 +1,59 @@
+package io.redtier.runtime.objects;
+
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.cache.LabeledEntry;
+import io.redtier.runtime.json.NotWholeException;
+import io.redtier.runtime.key.CacheKey;
+import io.redtier.runtime.key.UnstableKeyException;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Converts keys and values for one cache and type. What cannot be converted is counted and reported, never thrown. */
+record Entries(String name, LabeledCache redis, ObjectCodec codec) {
+    private static final Logger LOG = LoggerFactory.getLogger(Entries.class);
+
+    /** Returns null if the call bypasses Redis: the cache is not active, or the key has no stable identity. */
+    CacheKey key(Object key) {
+        if (!redis.isActive()) {
+            return null;
+        }
+        try {
+            return CacheKey.of(key);
+        } catch (UnstableKeyException e) {
+            redis.reportUnstableKey(e.getMessage());
+            return null;
+        }
+    }
+
+    /** Returns null if the value cannot be stored whole. */
+    LabeledEntry encode(CacheKey key, Object value) {
+        try {
+            return codec.encode(key, value);
+        } catch (NotWholeException e) {
+            redis.reportUnstorable(e.getMessage());
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            // Such as a collection that another thread modifies.
+            redis.reportUnstorable(value.getClass().getName() + " could not be inspected ("
+                    + e.getClass().getName() + "); return an immutable value");
+        }
+        return null;
+    }
+
+    /** Returns the value of what was found, counted as a hit; null if nothing was found, or it is not this caller's. */
+    Lookup<Object> serve(CacheKey key, Lookup<LabeledEntry> found) {
+        if (found == null || found.value() == null) {
+            return null;
+        }
+        try {
+            Object value = codec.decode(key, found.value());
+            redis.countHit(found);
+            return new Lookup<>(value, found.source());
+        } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
+            LOG.debug("cache \"{}\" treats an entry as a miss: {}", name, e.toString());
+            redis.countMismatch();
+            return null;
+        }
+    }
+}

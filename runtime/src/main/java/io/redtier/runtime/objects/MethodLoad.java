@@ -1,0 +1,76 @@
+package io.redtier.runtime.objects;
+
+import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.cache.LabeledEntry;
+import io.redtier.runtime.key.CacheKey;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * One cached call with stampede protection. The caller that runs the method gets the method's own result, not a copy. An
+ * entry that is not this caller's is invalidated and loaded again; if another one has taken its place by then, the method
+ * runs without the cache.
+ */
+final class MethodLoad {
+    private final Entries entries;
+    private final CacheKey key;
+    private volatile Lookup<Object> result;
+
+    MethodLoad(Entries entries, CacheKey key) {
+        this.entries = entries;
+        this.key = key;
+    }
+
+    /** @param withoutCache calls the method without storing its result */
+    Object get(Callable<Object> method, Supplier<Object> withoutCache) {
+        Lookup<Object> found = attempt(method);
+        if (found == null) {
+            entries.redis().blocking().invalidate(key.text());
+            found = attempt(method);
+        }
+        return found == null ? withoutCache.get() : found.value();
+    }
+
+    private Lookup<Object> attempt(Callable<Object> method) {
+        return outcome(entries.redis().blocking().get(key.text(), text -> loaded(method.call())));
+    }
+
+    /** @param mayBlock whether the calling thread may wait for Redis, so that the method can start in it */
+    CompletionStage<Object> getAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
+        CompletionStage<Lookup<Object>> first = attemptAsync(method, mayBlock);
+        // If the first attempt had to wait, another thread continues here.
+        boolean stillInCaller = mayBlock && first.toCompletableFuture().isDone();
+        return first.thenCompose(found -> found != null
+                        ? CompletableFuture.completedFuture(found)
+                        : invalidate(stillInCaller).thenCompose(done -> attemptAsync(method, stillInCaller)))
+                .thenCompose(found -> found == null ? method.get() : CompletableFuture.completedFuture(found.value()));
+    }
+
+    private CompletionStage<Boolean> invalidate(boolean mayBlock) {
+        return mayBlock
+                ? CompletableFuture.completedFuture(entries.redis().blocking().invalidate(key.text()))
+                : entries.redis().async().invalidate(key.text());
+    }
+
+    private CompletionStage<Lookup<Object>> attemptAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
+        AsyncCacheLoader<LabeledEntry> loader = text -> method.get().thenApply(this::loaded);
+        return (mayBlock
+                        ? entries.redis().getInCallingThread(key.text(), loader)
+                        : entries.redis().async().get(key.text(), loader))
+                .thenApply(this::outcome);
+    }
+
+    private LabeledEntry loaded(Object value) {
+        result = new Lookup<>(value, Lookup.Source.LOADED);
+        return entries.encode(key, value);
+    }
+
+    private Lookup<Object> outcome(Lookup<LabeledEntry> found) {
+        // A refresh runs the method although an entry was found.
+        Lookup<Object> served = found.isHit() ? entries.serve(key, found) : null;
+        return result == null ? served : result;
+    }
+}

@@ -1,0 +1,250 @@
+package io.redtier.runtime.objects;
+
+import io.redtier.runtime.CacheLoadException;
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.cache.ExclusiveEntry;
+import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.cache.LabeledEntry;
+import io.redtier.runtime.cache.SharedLoad;
+import io.redtier.runtime.key.CacheKey;
+import io.redtier.runtime.key.UnstableKeyException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * A cache of the policy document for callers of one declared type. A read returns a value equivalent to the one that was
+ * stored for an equal key, or it is a miss. No key or value makes a call fail, except a write-behind change; Redis does
+ * only with {@code onRedisFailure: Fail}. Thread-safe.
+ */
+public final class ObjectCache {
+    private final Entries entries;
+    private final LabeledCache redis;
+    private final PendingChanges changes;
+    private final LocalFallback fallback;
+    private final Executor blockingCalls;
+
+    /** @param fallback null if a cache without a policy keeps nothing */
+    ObjectCache(Entries entries, PendingChanges changes, LocalFallback fallback, Executor blockingCalls) {
+        this.entries = entries;
+        this.redis = entries.redis();
+        this.changes = changes;
+        this.fallback = fallback;
+        this.blockingCalls = blockingCalls;
+    }
+
+    /** Returns the cached value; null for a miss. */
+    public Lookup<Object> find(Object key) {
+        CacheKey stable = entries.key(key);
+        if (stable == null) {
+            return isLocal() ? fallback.find(key, entries.codec().declared()) : null;
+        }
+        Lookup<Object> hit = entries.serve(stable, redis.find(stable.text()));
+        return hit == null ? changes.find(stable) : hit;
+    }
+
+    /** As {@link #find}, without blocking. */
+    public CompletableFuture<Lookup<Object>> findAsync(Object key) {
+        CacheKey stable = entries.key(key);
+        if (stable == null) {
+            return CompletableFuture.completedFuture(readWithoutRedis(key).hit());
+        }
+        return redis.findAsync(stable.text()).thenCompose(found -> {
+            Lookup<Object> hit = entries.serve(stable, found);
+            return hit == null ? pendingAsync(stable) : CompletableFuture.completedFuture(hit);
+        });
+    }
+
+    /** Begins a cached call without stampede protection. A hit takes one round trip, a miss two. */
+    public Read read(Object key) {
+        CacheKey stable = entries.key(key);
+        if (stable == null) {
+            return readWithoutRedis(key);
+        }
+        Lookup<Object> hit = entries.serve(stable, redis.find(stable.text()));
+        if (hit != null) {
+            return Read.of(hit);
+        }
+        // The lease comes first: a change that is recorded later deletes it.
+        SharedLoad load = redis.beginLoad(stable.text());
+        return afterMiss(stable, load, changes.find(stable));
+    }
+
+    /** As {@link #read}, without blocking. */
+    public CompletableFuture<Read> readAsync(Object key) {
+        CacheKey stable = entries.key(key);
+        if (stable == null) {
+            return CompletableFuture.completedFuture(readWithoutRedis(key));
+        }
+        return redis.findAsync(stable.text()).thenCompose(found -> {
+            Lookup<Object> hit = entries.serve(stable, found);
+            return hit != null
+                    ? CompletableFuture.completedFuture(Read.of(hit))
+                    : redis.beginLoadAsync(stable.text()).thenCompose(load -> pendingAsync(stable)
+                            .thenApply(change -> afterMiss(stable, load, change)));
+        });
+    }
+
+    private Read afterMiss(CacheKey key, SharedLoad load, Lookup<Object> pending) {
+        if (!load.mayStore()) {
+            return Read.of(pending);
+        }
+        if (pending != null) {
+            load.store(entries.encode(key, pending.value()));
+            return Read.of(pending);
+        }
+        return new Read(
+                null,
+                value -> {
+                    LabeledEntry entry = entries.encode(key, value);
+                    return () -> load.store(entry);
+                },
+                load::abandon);
+    }
+
+    private CompletableFuture<Lookup<Object>> pendingAsync(CacheKey key) {
+        return changes.areKept()
+                ? CompletableFuture.supplyAsync(() -> changes.find(key), blockingCalls)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private Read readWithoutRedis(Object key) {
+        if (!isLocal()) {
+            redis.countBypass();
+            return Read.of(null);
+        }
+        Consumer<Object> store = fallback.beginLoad(key);
+        return new Read(
+                fallback.find(key, entries.codec().declared()), value -> () -> store.accept(value), Read.NOTHING);
+    }
+
+    private boolean isLocal() {
+        return fallback != null && !redis.hasPolicy();
+    }
+
+    /**
+     * Returns the cached value or the method's result. Of all callers that miss, one runs the method, in its own thread.
+     *
+     * @throws CacheLoadException if the method threw a checked exception; unchecked ones pass unchanged
+     */
+    public Object get(Object key, Callable<Object> method) {
+        CacheKey stable = entries.key(key);
+        if (stable == null) {
+            Read read = readWithoutRedis(key);
+            return read.hit() == null ? stored(read, call(method)) : read.hit().value();
+        }
+        Callable<Object> newest = () -> {
+            Lookup<Object> pending = changes.find(stable);
+            return pending == null ? method.call() : pending.value();
+        };
+        return new MethodLoad(entries, stable).get(newest, () -> call(newest));
+    }
+
+    /**
+     * As {@link #get}, for a method that returns a stage.
+     *
+     * @param mayBlock whether the calling thread may wait for Redis. If so, the method starts in it, unless the call has
+     *                 waited in vain for another load; else it starts in a thread of the library
+     */
+    public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> method, boolean mayBlock) {
+        CacheKey stable = entries.key(key);
+        if (stable == null) {
+            Read read = readWithoutRedis(key);
+            return read.hit() == null
+                    ? method.get().thenApply(value -> stored(read, value))
+                    : CompletableFuture.completedFuture(read.hit().value());
+        }
+        Supplier<CompletionStage<Object>> newest =
+                () -> (mayBlock ? CompletableFuture.completedFuture(changes.find(stable)) : pendingAsync(stable))
+                        .thenCompose(pending ->
+                                pending == null ? method.get() : CompletableFuture.completedFuture(pending.value()));
+        return new MethodLoad(entries, stable).getAsync(newest, mayBlock);
+    }
+
+    private static Object stored(Read read, Object value) {
+        read.prepareStore(value).run();
+        return value;
+    }
+
+    private Object call(Callable<Object> method) {
+        try {
+            return method.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw new CacheLoadException(entries.name(), "(not cached)", e);
+        }
+    }
+
+    /** Encodes a changed value now, and returns the action that stores it. A value that cannot be stored evicts the key. */
+    public Runnable preparePut(Object key, Object value) {
+        CacheKey stable = entries.key(key);
+        LabeledEntry entry = stable == null ? null : entries.encode(stable, value);
+        return () -> {
+            if (changes.record(key, value)) {
+                return;
+            }
+            if (isLocal()) {
+                fallback.put(key, value);
+            } else if (entry == null) {
+                evict(key);
+            } else {
+                redis.blocking().put(stable.text(), entry);
+                stable.otherText(key).ifPresent(redis.blocking()::invalidate);
+            }
+        };
+    }
+
+    /** Stores a value unless the key has one, and returns that one. Of concurrent callers, one gets null. */
+    public Lookup<Object> putIfAbsent(Object key, Object value) {
+        CacheKey stable = entries.key(key);
+        ExclusiveEntry exclusive = stable == null ? null : redis.exclusive(stable.text());
+        if (exclusive == null) {
+            return changes.record(key, value) || !isLocal()
+                    ? null
+                    : fallback.putIfAbsent(key, value, entries.codec().declared());
+        }
+        return exclusive.putIfAbsent(
+                cached -> {
+                    Lookup<Object> hit = entries.serve(stable, cached);
+                    return hit == null ? changes.find(stable) : hit;
+                },
+                () -> changes.record(key, value),
+                entries.encode(stable, value));
+    }
+
+    /** Removes the value of a key. A load that is under way does not store its result. */
+    public void evict(Object key) {
+        if (fallback != null) {
+            fallback.evict(key);
+        }
+        if (!redis.hasPolicy()) {
+            return;
+        }
+        try {
+            CacheKey stable = CacheKey.of(key);
+            redis.blocking().invalidate(stable.text());
+            stable.otherText(key).ifPresent(redis.blocking()::invalidate);
+        } catch (UnstableKeyException e) {
+            redis.reportUnstableKey(e.getMessage());
+            if (e.mayEqualStableKey()) {
+                // An equal key may have an entry, and there is no way to name it.
+                clear();
+            }
+        }
+    }
+
+    /** Removes all values. */
+    public void clear() {
+        if (fallback != null) {
+            fallback.clear();
+        }
+        redis.blocking().invalidateAll();
+    }
+}

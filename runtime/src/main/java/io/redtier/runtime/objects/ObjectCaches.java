@@ -1,0 +1,86 @@
+package io.redtier.runtime.objects;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.runtime.Time;
+import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.graph.AllowedClasses;
+import io.redtier.runtime.graph.ObjectGraphs;
+import io.redtier.runtime.writebehind.WriteBehindCache;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Creates and keeps the object caches of a process. Needs JBoss Marshalling on the class path. Thread-safe. */
+public final class ObjectCaches {
+    /**
+     * The parts of the library that object caches are built on.
+     *
+     * @param entries       creates the entries of a cache
+     * @param changes       creates its write-behind changes, for one type
+     * @param signingKey    gives the key of the binding Secret; empty if none is mounted
+     * @param blockingCalls threads that may wait for Redis
+     */
+    public record Parts(
+            Function<String, LabeledCache> entries,
+            BiFunction<String, JavaType, WriteBehindCache<Object>> changes,
+            Supplier<Optional<String>> signingKey,
+            Executor blockingCalls) {}
+
+    /** What all types of one cache share. */
+    private record Shared(LabeledCache redis, AllowedClasses allowed, LocalFallback fallback) {}
+
+    private record Handle(String name, JavaType type, ClassLoader loader) {}
+
+    private final Parts parts;
+    private final ObjectMapper json;
+    private final ObjectCacheSettings settings;
+    private final Time time;
+    private final JsonTypes jsonTypes;
+    private final EntrySigner signer;
+    private final Map<String, Shared> shared = new ConcurrentHashMap<>();
+    private final Map<Handle, ObjectCache> caches = new ConcurrentHashMap<>();
+
+    public ObjectCaches(Parts parts, ObjectMapper json, ObjectCacheSettings settings, Time time) {
+        this.parts = parts;
+        this.json = json;
+        this.settings = settings;
+        this.time = time;
+        this.jsonTypes = new JsonTypes(json);
+        this.signer =
+                new EntrySigner(() -> Optional.ofNullable(settings.signingKey()).or(parts.signingKey()));
+    }
+
+    /**
+     * Returns a cache.
+     *
+     * @param type   what the caller's values are declared as; {@code Object} if it does not know
+     * @param loader finds the application's classes
+     */
+    public ObjectCache get(String name, Type type, ClassLoader loader) {
+        return caches.computeIfAbsent(new Handle(name, json.constructType(type), loader), this::create);
+    }
+
+    private ObjectCache create(Handle handle) {
+        Shared cache = shared.computeIfAbsent(
+                handle.name(),
+                name -> new Shared(
+                        parts.entries().apply(name),
+                        new AllowedClasses(),
+                        settings.fallbackTtl() == null ? null : new LocalFallback(settings, time)));
+        ObjectGraphs graphs = new ObjectGraphs(handle.loader(), cache.allowed().forType(handle.type()));
+        return new ObjectCache(
+                new Entries(
+                        handle.name(),
+                        cache.redis(),
+                        new ObjectCodec(handle.name(), handle.type(), jsonTypes, graphs, signer)),
+                new PendingChanges(parts.changes().apply(handle.name(), handle.type())),
+                cache.fallback(),
+                parts.blockingCalls());
+    }
+}

@@ -1,0 +1,2 @@
+/** Caches of arbitrary Java objects under arbitrary keys, for the integrations with Spring and Quarkus. Internal. */
+package io.redtier.runtime.objects;

@@ -1,0 +1,2 @@
+/** Creates the threads of the library. Internal. */
+package io.redtier.runtime.thread;
