@@ -8,10 +8,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Gives an application the library. */
 @AutoConfiguration
-@EnableConfigurationProperties(RedtierProperties.class)
+@EnableConfigurationProperties({RedtierProperties.class, RedtierCacheProperties.class})
 public class RedtierAutoConfiguration {
 
     @Bean
@@ -19,11 +20,14 @@ public class RedtierAutoConfiguration {
     @ConditionalOnProperty(name = "redtier.enabled", matchIfMissing = true)
     Redtier redtier(
             RedtierProperties properties,
+            RedtierCacheProperties caches,
+            ConfigurableEnvironment environment,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<RedtierBuilderCustomizer> customizers) {
         Redtier.Builder builder = Redtier.builder();
         meters.ifAvailable(builder::meterRegistry);
         properties.applyTo(builder);
+        builder.objectCaches(caches.settings()).declaredPolicies(PolicyProperties.of(environment));
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return builder.build();
     }

@@ -269,9 +269,10 @@ class SpringCacheIT {
     }
 
     @Test
-    void aKeyThatOnlyThisProcessKnowsIsRefused() {
-        assertThatThrownBy(() -> one().of(new Object()))
-                .hasMessageContaining("name what identifies it, such as key = \"#product.id\"");
+    void aKeyThatOnlyThisProcessKnowsBypassesTheCache() {
+        Object key = new Object();
+        assertThat(one().of(key)).isEqualTo(one().of(key));
+        assertThat(calls()).isEqualTo(2);
     }
 
     private int calls() {

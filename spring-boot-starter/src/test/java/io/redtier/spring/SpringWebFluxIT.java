@@ -25,10 +25,13 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.http.ResponseEntity;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
 import reactor.core.publisher.Mono;
 
 /** Limits of an application on Spring WebFlux. */
@@ -57,6 +60,15 @@ class SpringWebFluxIT {
         }
     }
 
+    /** Must not turn a rejection into 500. */
+    @RestControllerAdvice
+    static class CatchAll {
+        @ExceptionHandler(Exception.class)
+        ResponseEntity<String> any() {
+            return ResponseEntity.internalServerError().build();
+        }
+    }
+
     @SpringBootConfiguration
     @EnableAutoConfiguration
     static class Shop {
@@ -64,6 +76,11 @@ class SpringWebFluxIT {
         @Bean
         Items items() {
             return new Items();
+        }
+
+        @Bean
+        CatchAll catchAll() {
+            return new CatchAll();
         }
 
         @Bean

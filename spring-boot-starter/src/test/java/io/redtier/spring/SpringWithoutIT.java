@@ -1,7 +1,6 @@
 package io.redtier.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -80,12 +79,12 @@ class SpringWithoutIT {
 
     static class Handles {
 
-        /** Nothing of it can be read. */
-        static class Handle {}
+        /** Holds what no cache can store. */
+        record Handle(Thread owner) {}
 
         @Cacheable(cacheNames = "products", sync = true)
         public Handle open(String name) {
-            return new Handle();
+            return new Handle(Thread.currentThread());
         }
     }
 
@@ -111,14 +110,16 @@ class SpringWithoutIT {
     }
 
     @Test
-    void aValueThatIsNoJsonIsNamed() {
+    void aValueThatCannotBeStoredIsReturned() {
         try (ConfigurableApplicationContext shop = new SpringApplicationBuilder(Unwritable.class)
                 .web(WebApplicationType.NONE)
                 .properties("redtier.command-timeout=10s")
                 .run()) {
             Instances.awaitConnected(shop.getBean(Redtier.class));
-            assertThatThrownBy(() -> shop.getBean(Handles.class).open("door"))
-                    .hasMessageContaining("cache \"products\" cannot write a value of this type as JSON");
+            Handles handles = shop.getBean(Handles.class);
+            assertThat(handles.open("door"))
+                    .isNotSameAs(handles.open("door"))
+                    .isEqualTo(new Handles.Handle(Thread.currentThread()));
         }
     }
 }

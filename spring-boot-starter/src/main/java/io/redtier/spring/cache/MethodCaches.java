@@ -4,42 +4,62 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.BasicOperation;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
-import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodClassKey;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
 
-/** Finds the caches of an annotated method, for values of the type that the method returns. Thread-safe. */
-final class MethodCaches implements CacheResolver {
+/** Adapts caches to an annotated method and to the type that it returns. Thread-safe. */
+final class MethodCaches {
 
-    /** Of Reactor, which an application need not have. */
-    private static final String MONO = "reactor.core.publisher.Mono";
+    /** Of spring-context-support, which an application need not have. */
+    private static final String TRANSACTION_AWARE =
+            "org.springframework.cache.transaction.TransactionAwareCacheDecorator";
 
-    private static final String FLUX = "reactor.core.publisher.Flux";
+    private final Map<MethodClassKey, Type> types = new ConcurrentHashMap<>();
 
-    private final RedtierCacheManager manager;
-
-    MethodCaches(RedtierCacheManager manager) {
-        this.manager = manager;
+    /** Returns the caches for one call: Redtier's with the method's type, all others unchanged. */
+    List<Cache> forCall(Collection<? extends Cache> caches, CacheOperationInvocationContext<?> context) {
+        List<Cache> typed = new ArrayList<>(caches.size());
+        BasicOperation operation = context.getOperation();
+        for (Cache cache : caches) {
+            boolean deferred = cache.getClass().getName().equals(TRANSACTION_AWARE);
+            Cache target = deferred ? targetOf(cache) : cache;
+            boolean adapts = target instanceof PolicyCache
+                    && !(operation instanceof CacheEvictOperation)
+                    && (deferred || !(target instanceof CachedCall));
+            typed.add(
+                    adapts
+                            ? ((PolicyCache) target)
+                                    .forCall(type(context), operation instanceof CacheableOperation, deferred)
+                            : cache);
+        }
+        return typed;
     }
 
-    @Override
-    public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
-        BasicOperation operation = context.getOperation();
-        Type type = operation instanceof CacheEvictOperation
-                ? Object.class
-                : values(returned(context.getMethod(), context.getTarget().getClass()));
-        return operation.getCacheNames().stream()
-                .map(name -> manager.cache(name, type, operation instanceof CacheableOperation))
-                .toList();
+    private static Cache targetOf(Cache decorator) {
+        return (Cache) ReflectionUtils.invokeMethod(
+                ReflectionUtils.findMethod(decorator.getClass(), "getTargetCache"), decorator);
+    }
+
+    private Type type(CacheOperationInvocationContext<?> context) {
+        Method method = context.getMethod();
+        Class<?> target = context.getTarget().getClass();
+        return types.computeIfAbsent(new MethodClassKey(method, target), key -> values(returned(method, target)));
     }
 
     private static ResolvableType returned(Method method, Class<?> target) {
@@ -57,13 +77,18 @@ final class MethodCaches implements CacheResolver {
     /** Spring takes values out of these before it caches them. */
     private static Type values(ResolvableType returned) {
         Class<?> raw = returned.resolve(Object.class);
-        if (raw == Optional.class
-                || CompletableFuture.class.isAssignableFrom(raw)
-                || raw.getName().equals(MONO)) {
+        if (raw == void.class || raw == Void.class) {
+            return Object.class;
+        }
+        if (raw == Optional.class || CompletionStage.class.isAssignableFrom(raw)) {
+            return values(returned.getGeneric(0));
+        }
+        ReactiveAdapter reactive = ReactiveAdapterRegistry.getSharedInstance().getAdapter(raw);
+        if (reactive != null && !reactive.isMultiValue()) {
             return values(returned.getGeneric(0));
         }
         return TypeOf.resolved(
-                raw.getName().equals(FLUX)
+                reactive != null && reactive.isMultiValue()
                         ? ResolvableType.forClassWithGenerics(List.class, returned.getGeneric(0))
                         : returned);
     }

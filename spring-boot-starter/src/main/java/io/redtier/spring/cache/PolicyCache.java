@@ -1,40 +1,52 @@
 package io.redtier.spring.cache;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import io.redtier.runtime.AsyncCache;
-import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheLoadException;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.method.KeyText;
+import io.redtier.runtime.objects.ObjectCache;
+import java.lang.reflect.Type;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.springframework.cache.Cache;
+import org.springframework.cache.support.NullValue;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /** A cache of the policy document, as Spring calls it. Thread-safe. */
-final class PolicyCache implements org.springframework.cache.Cache {
+class PolicyCache implements Cache {
+    private static final Runnable NOTHING = () -> {};
 
     private final String name;
-    private final boolean isRead;
-    private final Redtier redtier;
-    private final Cache<Object> cache;
-    private final CacheSteps<Object> steps;
-    private final AsyncCache<Object> async;
+    private final RedtierCacheManager manager;
+    private final ObjectCache objects;
+    private final boolean transactionAware;
 
-    /** @param isRead whether what is put was read before, not changed */
-    PolicyCache(String name, TypeReference<Object> type, boolean isRead, Redtier redtier) {
+    /**
+     * @param objects          the cache for the type that the caller declares
+     * @param transactionAware whether {@link #put}, {@link #evict} and {@link #clear} wait for the commit
+     */
+    PolicyCache(String name, RedtierCacheManager manager, ObjectCache objects, boolean transactionAware) {
         this.name = name;
-        this.isRead = isRead;
-        this.redtier = redtier;
-        this.cache = redtier.cache(name, type);
-        this.steps = redtier.cacheSteps(name, type);
-        this.async = redtier.asyncCache(name, type);
+        this.manager = manager;
+        this.objects = objects;
+        this.transactionAware = transactionAware;
+    }
+
+    /**
+     * Returns this cache for one call of an annotated method.
+     *
+     * @param isRead         whether what is put is the result of a miss, not a change
+     * @param deferredWrites whether writes wait for the commit even if those of this cache do not
+     */
+    PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites) {
+        ObjectCache typed = manager.objects(name, type);
+        boolean deferred = transactionAware || deferredWrites;
+        return isRead
+                ? new CachedCall(name, manager, typed, deferred)
+                : new PolicyCache(name, manager, typed, deferred);
+    }
+
+    ObjectCache objects() {
+        return objects;
     }
 
     @Override
@@ -44,112 +56,110 @@ final class PolicyCache implements org.springframework.cache.Cache {
 
     @Override
     public Object getNativeCache() {
-        return cache;
+        return manager.library(name);
     }
 
-    /** Without Redis it is a miss: the method is called, as without a cache. */
     @Override
     public ValueWrapper get(Object key) {
-        try {
-            Lookup<Object> found = isWrittenBehind() ? waiting(key) : steps.lookup(KeyText.of(key));
-            return found == null ? null : new SimpleValueWrapper(found.value());
-        } catch (RedisUnavailableException e) {
-            return null;
-        }
+        return wrapped(objects.find(SpringKeys.of(key)));
     }
 
-    /** A change that waits to be written comes before the origin; only a load looks for it. */
-    private Lookup<Object> waiting(Object key) {
-        try {
-            return cache.get(KeyText.of(key), text -> {
-                throw new MissException();
-            });
-        } catch (MissException e) {
-            return null;
-        }
-    }
-
-    private boolean isWrittenBehind() {
-        return redtier.document()
-                .map(document -> document.caches().get(name))
-                .filter(policy -> policy.strategy() == CacheEntry.Strategy.WriteBehind)
-                .isPresent();
-    }
-
-    /** Ends a load without a value. */
-    private static final class MissException extends RuntimeException {
-        MissException() {
-            super("nothing is cached", null, false, false);
-        }
-    }
-
+    /** An entry of another type is a miss. */
     @Override
+    @SuppressWarnings("unchecked")
     public <T> T get(Object key, Class<T> type) {
-        ValueWrapper found = get(key);
-        Object value = found == null ? null : found.get();
-        if (value != null && type != null && !type.isInstance(value)) {
-            throw new IllegalStateException("cache " + name + " has a "
-                    + value.getClass().getName() + " and no " + type.getName() + " for key " + KeyText.of(key));
-        }
-        @SuppressWarnings("unchecked")
-        T typed = (T) value;
-        return typed;
+        Lookup<Object> found = (type == null ? objects : manager.objects(name, type)).find(SpringKeys.of(key));
+        return found == null ? null : (T) found.value();
     }
 
     /** With {@code sync = true}: of all instances that miss, one calls the method. */
     @Override
+    @SuppressWarnings("unchecked")
     public <T> T get(Object key, Callable<T> loader) {
         try {
-            @SuppressWarnings("unchecked")
-            T value = (T) cache.get(KeyText.of(key), text -> loader.call()).value();
-            return value;
+            return (T) objects.get(SpringKeys.of(key), () -> {
+                try {
+                    return loader.call();
+                } catch (RuntimeException e) {
+                    throw new ValueRetrievalException(key, loader, e);
+                }
+            });
         } catch (CacheLoadException e) {
             throw new ValueRetrievalException(key, loader, e.getCause());
         }
     }
 
-    /** For methods that return futures, or types of Reactor; their callers may be event loops. */
     @Override
     public CompletableFuture<?> retrieve(Object key) {
-        return async.get(KeyText.of(key), text -> CompletableFuture.failedFuture(new MissException()))
-                .handle((found, failure) -> {
-                    if (failure == null) {
-                        return new SimpleValueWrapper(found.value());
-                    }
-                    if (failure instanceof MissException || failure instanceof RedisUnavailableException) {
-                        return null;
-                    }
-                    throw new CompletionException(failure);
-                })
-                .toCompletableFuture();
+        return objects.findAsync(SpringKeys.of(key)).thenApply(PolicyCache::wrapped);
     }
 
-    /** With {@code sync = true}, for a method that returns a future: as {@link #get(Object, Callable)}, without a thread. */
+    /** With {@code sync = true}, for a method that returns a future or a type of Reactor. */
     @Override
+    @SuppressWarnings("unchecked")
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        CompletionStage<Lookup<Object>> found =
-                async.get(KeyText.of(key), text -> loader.get().thenApply(value -> value));
-        @SuppressWarnings("unchecked")
-        CompletionStage<T> value = (CompletionStage<T>) found.thenApply(Lookup::value);
-        return value.toCompletableFuture();
+        return (CompletableFuture<T>) asFuture(() -> objects.getAsync(
+                        SpringKeys.of(key), () -> loader.get().thenApply(value -> value), CallingThread.mayBlock())
+                .toCompletableFuture());
+    }
+
+    /** Callers of methods that return futures expect failures in the future. */
+    static <T> CompletableFuture<T> asFuture(Supplier<CompletableFuture<T>> call) {
+        try {
+            return call.get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     @Override
     public void put(Object key, Object value) {
-        // What a method has read is no change to be written.
-        if (isRead && isWrittenBehind()) {
-            return;
-        }
-        cache.put(KeyText.of(key), value);
+        write(objects.preparePut(SpringKeys.of(key), unwrapped(value)), NOTHING);
+    }
+
+    @Override
+    public ValueWrapper putIfAbsent(Object key, Object value) {
+        return wrapped(objects.putIfAbsent(SpringKeys.of(key), unwrapped(value)));
     }
 
     @Override
     public void evict(Object key) {
-        cache.invalidate(KeyText.of(key));
+        write(() -> objects.evict(SpringKeys.of(key)), NOTHING);
+    }
+
+    /** Evicts immediately, also in a transaction. False says that it is unknown whether there was an entry. */
+    @Override
+    public boolean evictIfPresent(Object key) {
+        objects.evict(SpringKeys.of(key));
+        return false;
     }
 
     @Override
     public void clear() {
-        cache.invalidateAll();
+        write(objects::clear, NOTHING);
+    }
+
+    /** Clears immediately, also in a transaction. False says that it is unknown whether there were entries. */
+    @Override
+    public boolean invalidate() {
+        objects.clear();
+        return false;
+    }
+
+    /** @param rolledBack runs instead if the write waits for a transaction that does not commit */
+    void write(Runnable write, Runnable rolledBack) {
+        if (transactionAware) {
+            Transactions.afterCommit(write, rolledBack);
+        } else {
+            write.run();
+        }
+    }
+
+    static ValueWrapper wrapped(Lookup<Object> found) {
+        return found == null ? null : new SimpleValueWrapper(found.value());
+    }
+
+    private static Object unwrapped(Object value) {
+        return value instanceof NullValue ? null : value;
     }
 }

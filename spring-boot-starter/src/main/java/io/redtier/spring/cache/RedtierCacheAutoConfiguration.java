@@ -2,8 +2,11 @@ package io.redtier.spring.cache;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.spring.RedtierAutoConfiguration;
+import io.redtier.spring.RedtierCacheProperties;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -12,7 +15,11 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.KeyGenerator;
+import org.springframework.cache.interceptor.SimpleKeyGenerator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
 
 /** Gives the cache annotations of an application the caches of its policies. */
 @AutoConfiguration(
@@ -23,44 +30,65 @@ import org.springframework.context.annotation.Bean;
             "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
         })
 @ConditionalOnBean(Redtier.class)
-// Who names another kind of cache keeps it.
-@ConditionalOnProperty(name = "spring.cache.type", havingValue = "redtier", matchIfMissing = true)
 public class RedtierCacheAutoConfiguration {
-
+    /** Whatever {@code spring.cache.type} says: the application may define a RedtierCacheManager as a second one. */
     @Bean
-    @ConditionalOnMissingBean(CacheManager.class)
-    RedtierCacheManager redtierCacheManager(Redtier redtier) {
-        return new RedtierCacheManager(redtier);
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static InterceptorReplacement redtierInterceptorReplacement(BeanFactory beans) {
+        return new InterceptorReplacement(beans);
     }
 
-    /** What each method returns says how its values are read, so that no names of classes are in Redis. */
-    @Bean
-    CacheResolver redtierCacheResolver(ObjectProvider<RedtierCacheManager> manager, Redtier redtier) {
-        return new MethodCaches(manager.getIfAvailable(() -> new RedtierCacheManager(redtier)));
-    }
+    /** An application that names another kind of cache keeps it. */
+    @Configuration(proxyBeanMethods = false)
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    @ConditionalOnBean(Redtier.class)
+    @ConditionalOnProperty(name = "spring.cache.type", havingValue = "redtier", matchIfMissing = true)
+    static class Caches {
+        @Bean
+        @ConditionalOnMissingBean(CacheManager.class)
+        @Conditional(JCacheConditions.WithoutJCache.class)
+        RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties) {
+            return new RedtierCacheManager(redtier, properties.transactionAware());
+        }
 
-    @Bean
-    KeyGenerator redtierKeyGenerator() {
-        return new TextKeys();
-    }
+        /** For annotations that name it. It is not injected by type, so it competes with no resolver of the application. */
+        @Bean(defaultCandidate = false)
+        CacheResolver redtierCacheResolver(
+                ObjectProvider<RedtierCacheManager> managers, Redtier redtier, RedtierCacheProperties properties) {
+            CacheManager manager =
+                    managers.getIfUnique(() -> new RedtierCacheManager(redtier, properties.transactionAware()));
+            MethodCaches methods = new MethodCaches();
+            return context -> methods.forCall(
+                    context.getOperation().getCacheNames().stream()
+                            .map(manager::getCache)
+                            .toList(),
+                    context);
+        }
 
-    /** Unless the application has another cache manager, or says itself how its caches are found. */
-    @Bean
-    @ConditionalOnMissingBean(CachingConfigurer.class)
-    CachingConfigurer redtierCaching(
-            ObjectProvider<RedtierCacheManager> manager,
-            @Qualifier("redtierCacheResolver") ObjectProvider<CacheResolver> resolver,
-            @Qualifier("redtierKeyGenerator") ObjectProvider<KeyGenerator> keys) {
-        return new CachingConfigurer() {
-            @Override
-            public CacheResolver cacheResolver() {
-                return manager.getIfAvailable() == null ? null : resolver.getObject();
-            }
+        /** For annotations that name it; it is Spring's own generator. */
+        @Bean(defaultCandidate = false)
+        KeyGenerator redtierKeyGenerator() {
+            return new SimpleKeyGenerator();
+        }
 
-            @Override
-            public KeyGenerator keyGenerator() {
-                return manager.getIfAvailable() == null ? null : keys.getObject();
-            }
-        };
+        /**
+         * Chooses Redtier among several cache managers if none is primary, and gives AspectJ weaving the types of methods.
+         * Spring's own choice applies in all other cases.
+         */
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnMissingBean(CachingConfigurer.class)
+        CachingConfigurer redtierCaching(
+                ObjectProvider<CacheManager> managers,
+                ObjectProvider<RedtierCacheManager> own,
+                @Qualifier("redtierCacheResolver") ObjectProvider<CacheResolver> resolver) {
+            return new CachingConfigurer() {
+                @Override
+                public CacheResolver cacheResolver() {
+                    CacheManager chosen = managers.getIfUnique(own::getIfUnique);
+                    return chosen instanceof RedtierCacheManager ? resolver.getObject() : null;
+                }
+            };
+        }
     }
 }

@@ -1,56 +1,55 @@
 package io.redtier.spring.cache;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.util.ClassUtils;
 
 /**
- * The caches of the policy document by their names. One that the document does not hold caches nothing, and does as soon as a
- * CachePolicy names it. Thread-safe.
+ * The caches of the policy document by their names. A cache that the document does not name uses the fallback of {@code
+ * redtier.cache.fallback}, and uses Redis as soon as a CachePolicy names it. Thread-safe.
  */
 public final class RedtierCacheManager implements CacheManager {
-
-    private record Handle(String name, Type type, boolean isRead) {}
-
     private final Redtier redtier;
-    private final Map<Handle, Cache> caches = new ConcurrentHashMap<>();
+    private final boolean transactionAware;
+    private final ClassLoader loader = ClassUtils.getDefaultClassLoader();
+    private final Map<String, PolicyCache> caches = new ConcurrentHashMap<>();
+    private final Map<String, Object> library = new ConcurrentHashMap<>();
 
     public RedtierCacheManager(Redtier redtier) {
-        this.redtier = redtier;
+        this(redtier, false);
     }
 
-    /** The cache, for values that are read as JSON has them: as maps, lists, texts and numbers. */
+    /** @param transactionAware whether puts and evictions in a transaction wait for its commit */
+    public RedtierCacheManager(Redtier redtier, boolean transactionAware) {
+        this.redtier = redtier;
+        this.transactionAware = transactionAware;
+    }
+
     @Override
     public Cache getCache(String name) {
-        return cache(name, Object.class, false);
+        return caches.computeIfAbsent(
+                name, key -> new PolicyCache(name, this, objects(name, Object.class), transactionAware));
     }
 
-    /**
-     * The same for values of a type.
-     *
-     * @param isRead whether what is put was read before, not changed
-     */
-    Cache cache(String name, Type type, boolean isRead) {
-        return caches.computeIfAbsent(new Handle(name, type, isRead), handle -> {
-            TypeReference<Object> values = new TypeReference<>() {
-                @Override
-                public Type getType() {
-                    return type;
-                }
-            };
-            return new PolicyCache(name, values, isRead, redtier);
-        });
+    ObjectCache objects(String name, Type type) {
+        return redtier.objectCaches().get(name, type, loader);
+    }
+
+    /** Returns the plain library's cache of the same name. */
+    Object library(String name) {
+        return library.computeIfAbsent(name, key -> redtier.cache(name, Object.class));
     }
 
     /** Those that were asked for: others may be added to the policies at any time. */
     @Override
     public Collection<String> getCacheNames() {
-        return caches.keySet().stream().map(Handle::name).collect(Collectors.toUnmodifiableSet());
+        return Set.copyOf(caches.keySet());
     }
 }

@@ -4,11 +4,13 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.Network;
 import io.redtier.spring.RedtierAutoConfiguration;
 import io.redtier.spring.RedtierProperties;
+import io.redtier.spring.http.ApplicationHandlers;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.DispatcherServlet;
 
@@ -32,5 +34,10 @@ public class RedtierWebAutoConfiguration {
     @Bean
     RefusalResolver redtierRefusalResolver() {
         return new RefusalResolver();
+    }
+
+    @Bean
+    RejectionResolver redtierRejectionResolver(ApplicationContext context, RefusalResolver answers) {
+        return new RejectionResolver(new ApplicationHandlers(context), answers);
     }
 }

@@ -4,11 +4,13 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.Network;
 import io.redtier.spring.RedtierAutoConfiguration;
 import io.redtier.spring.RedtierProperties;
+import io.redtier.spring.http.ApplicationHandlers;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.server.WebFilter;
 
@@ -32,5 +34,15 @@ public class RedtierWebFluxAutoConfiguration {
     @Bean
     RefusalHandler redtierRefusalHandler() {
         return new RefusalHandler();
+    }
+
+    @Bean
+    RejectionAdvice.OfLimits redtierLimitAdvice(ApplicationContext context) {
+        return new RejectionAdvice.OfLimits(new ApplicationHandlers(context));
+    }
+
+    @Bean
+    RejectionAdvice.OfLocks redtierLockAdvice(ApplicationContext context) {
+        return new RejectionAdvice.OfLocks(new ApplicationHandlers(context));
     }
 }

@@ -23,9 +23,9 @@ class WriteBehindIT {
                         Documents.products(Documents.standalone(REDIS.server().address()), Documents.writeBehind(100)))
                 .build()) {
             Instances.awaitConnected(redtier);
-            RedtierCacheManager manager = new RedtierCacheManager(redtier);
-            Cache read = manager.cache("products", String.class, true);
-            Cache changed = manager.cache("products", String.class, false);
+            PolicyCache products = (PolicyCache) new RedtierCacheManager(redtier).getCache("products");
+            Cache read = products.forCall(String.class, true, false);
+            Cache changed = products.forCall(String.class, false, false);
 
             assertThat(read.get("42")).isNull();
             read.put("42", "as the database has it");

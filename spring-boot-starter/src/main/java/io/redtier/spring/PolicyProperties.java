@@ -1,0 +1,42 @@
+package io.redtier.spring;
+
+import io.redtier.runtime.declared.DeclaredPolicies;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Collects the properties that declare policies, with the names of caches as they were written. */
+final class PolicyProperties {
+    private PolicyProperties() {}
+
+    /** Returns them in ascending precedence, with their placeholders resolved. */
+    static Map<String, String> of(ConfigurableEnvironment environment) {
+        List<PropertySource<?>> sources =
+                new ArrayList<>(environment.getPropertySources().stream().toList());
+        Collections.reverse(sources);
+        Map<String, String> properties = new LinkedHashMap<>();
+        for (PropertySource<?> source : sources) {
+            if (!(source instanceof EnumerablePropertySource<?> listed)) {
+                continue;
+            }
+            for (String name : listed.getPropertyNames()) {
+                boolean variable = source instanceof SystemEnvironmentPropertySource;
+                String property = variable ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name;
+                Object value = DeclaredPolicies.reads(property, variable) ? listed.getProperty(name) : null;
+                if (value != null) {
+                    properties.remove(property);
+                    properties.put(property, value.toString());
+                }
+            }
+        }
+        properties.replaceAll((property, value) -> environment.resolveRequiredPlaceholders(value));
+        return properties;
+    }
+}

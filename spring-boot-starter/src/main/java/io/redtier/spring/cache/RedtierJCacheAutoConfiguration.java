@@ -1,0 +1,27 @@
+package io.redtier.spring.cache;
+
+import io.redtier.runtime.Redtier;
+import io.redtier.spring.RedtierCacheProperties;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Primary;
+
+/** Adds Redtier's cache manager as the primary one, in addition to the JCache manager that Spring Boot creates. */
+@AutoConfiguration(
+        after = RedtierCacheAutoConfiguration.class,
+        // Of Spring Boot 4 and 3.
+        afterName = {
+            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
+            "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
+        })
+@ConditionalOnBean(Redtier.class)
+public class RedtierJCacheAutoConfiguration {
+    @Bean
+    @Primary
+    @Conditional(JCacheConditions.AfterJCache.class)
+    RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties) {
+        return new RedtierCacheManager(redtier, properties.transactionAware());
+    }
+}

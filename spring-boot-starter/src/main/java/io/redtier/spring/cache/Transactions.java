@@ -1,0 +1,55 @@
+package io.redtier.spring.cache;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** Defers writes to a cache until the current transaction has committed. Stateless. */
+final class Transactions {
+    private static final boolean AVAILABLE = ClassUtils.isPresent(
+            "org.springframework.transaction.support.TransactionSynchronizationManager",
+            Transactions.class.getClassLoader());
+
+    private Transactions() {}
+
+    /** Runs {@code write} after the commit, or {@code otherwise} after a rollback; without a transaction it writes now. */
+    static void afterCommit(Runnable write, Runnable otherwise) {
+        if (!AVAILABLE || !Deferred.register(write, otherwise)) {
+            write.run();
+        }
+    }
+
+    /** Loaded only if the application has spring-tx. */
+    private static final class Deferred implements TransactionSynchronization {
+        private final Runnable write;
+        private final Runnable otherwise;
+        private boolean written;
+
+        private Deferred(Runnable write, Runnable otherwise) {
+            this.write = write;
+            this.otherwise = otherwise;
+        }
+
+        static boolean register(Runnable write, Runnable otherwise) {
+            boolean active = TransactionSynchronizationManager.isSynchronizationActive();
+            if (active) {
+                TransactionSynchronizationManager.registerSynchronization(new Deferred(write, otherwise));
+            }
+            return active;
+        }
+
+        @Override
+        public void afterCommit() {
+            written = true;
+            write.run();
+        }
+
+        /** A write that an after-commit listener has asked for is registered too late for {@link #afterCommit}. */
+        @Override
+        public void afterCompletion(int status) {
+            if (!written) {
+                (status == STATUS_COMMITTED ? write : otherwise).run();
+            }
+        }
+    }
+}
