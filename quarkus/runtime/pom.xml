@@ -24,6 +24,11 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-cache</artifactId>
     </dependency>
+    <!-- Stores values that JSON cannot hold. -->
+    <dependency>
+      <groupId>org.jboss.marshalling</groupId>
+      <artifactId>jboss-marshalling-river</artifactId>
+    </dependency>
     <!-- Reads values whose class has only a constructor with parameters. -->
     <dependency>
       <groupId>com.fasterxml.jackson.module</groupId>

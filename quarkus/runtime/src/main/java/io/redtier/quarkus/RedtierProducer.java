@@ -3,13 +3,17 @@ package io.redtier.quarkus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.StartupEvent;
+import io.redtier.quarkus.config.CacheSettings;
+import io.redtier.quarkus.config.PolicyProperties;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.objects.ObjectCacheSettings;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
 /** Makes the one {@link Redtier} of an application, unless it has one of its own. */
@@ -24,12 +28,23 @@ public class RedtierProducer {
     @Produces
     @Singleton
     @DefaultBean
-    Redtier redtier(RedtierSettings settings, PolicyChanges changes, Instance<MeterRegistry> meters) {
-        Redtier.Builder builder = settings.builder().onPolicyChange(changes::changed);
+    Redtier redtier(
+            RedtierSettings settings, CacheSettings caches, PolicyChanges changes, Instance<MeterRegistry> meters) {
+        Redtier.Builder builder = settings.builder()
+                .onPolicyChange(changes::changed)
+                .objectCaches(settingsOf(caches))
+                .declaredPolicies(PolicyProperties.of(ConfigProvider.getConfig()));
         if (meters.isResolvable()) {
             builder.meterRegistry(meters.get());
         }
         return builder.build();
+    }
+
+    private static ObjectCacheSettings settingsOf(CacheSettings caches) {
+        return new ObjectCacheSettings(
+                caches.signingKey().orElse(null),
+                caches.fallback() == CacheSettings.Fallback.LOCAL ? caches.fallbackTtl() : null,
+                caches.fallbackMaxEntries());
     }
 
     void close(@Disposes Redtier redtier) {
@@ -41,7 +56,7 @@ public class RedtierProducer {
         if (!redtier.health().policyLoaded()) {
             LOG.info(
                     "no policy document yet: nothing is cached or limited, and nobody gets a lock, until a CachePolicy and a"
-                            + " RateLimitPolicy select this workload, or redtier.policy-directory names a folder with policies.json");
+                            + " RateLimitPolicy select this workload, redtier.policy-directory names a directory with policies.json, or application.properties declares policies such as redtier.caches.products.ttl");
         }
     }
 }

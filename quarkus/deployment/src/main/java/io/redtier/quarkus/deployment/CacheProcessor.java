@@ -1,7 +1,7 @@
 package io.redtier.quarkus.deployment;
 
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
+import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.cache.deployment.CacheManagerInfoBuildItem;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -10,40 +10,44 @@ import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.redtier.quarkus.cache.CacheRecorder;
-import io.smallrye.mutiny.Uni;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
+import io.redtier.quarkus.cache.CachedMethod;
+import io.redtier.quarkus.cache.CachedMethodInterceptor;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.jandex.AnnotationTransformation;
 
 /** Offers quarkus-cache the caches of the policy document, with values of the types that its methods return. */
 class CacheProcessor {
 
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
-    CacheManagerInfoBuildItem caches(
-            CombinedIndexBuildItem application,
-            CacheRecorder recorder,
-            BuildProducer<ValidationErrorBuildItem> errors) {
-        Map<String, Method> methods = new HashMap<>();
-        Map<String, String> types = new HashMap<>();
+    CacheManagerInfoBuildItem caches(CombinedIndexBuildItem application, CacheRecorder recorder) {
+        Map<String, List<String>> types = new HashMap<>();
         ApplicationMethods.ofClassesWith(CacheResult.class, application.getIndex())
                 .filter(method -> method.isAnnotationPresent(CacheResult.class))
                 .forEach(method -> {
-                    String cache = method.getAnnotation(CacheResult.class).cacheName();
-                    String type = valueType(method);
-                    String other = types.putIfAbsent(cache, type);
-                    Method first = methods.putIfAbsent(cache, method);
-                    if (other != null && !other.equals(type) && isInUse()) {
-                        errors.produce(new ValidationErrorBuildItem(new IllegalStateException("cache \"" + cache
-                                + "\" has values of one type, but " + first + " and " + method
-                                + " return different ones; give one of them another cache")));
+                    List<String> known = types.computeIfAbsent(
+                            method.getAnnotation(CacheResult.class).cacheName(), cache -> new ArrayList<>());
+                    String type = CachedMethodInterceptor.valueType(method).toCanonical();
+                    if (!known.contains(type)) {
+                        known.add(type);
                     }
                 });
         return new CacheManagerInfoBuildItem(recorder.caches(types));
+    }
+
+    @BuildStep
+    void announceMethods(
+            BuildProducer<AdditionalBeanBuildItem> beans, BuildProducer<AnnotationsTransformerBuildItem> transformers) {
+        if (isInUse()) {
+            beans.produce(new AdditionalBeanBuildItem(CachedMethod.class, CachedMethodInterceptor.class));
+            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                    .whenAnyMatch(CacheResult.class)
+                    .transform(method -> method.add(CachedMethod.class))));
+        }
     }
 
     private static boolean isInUse() {
@@ -51,15 +55,5 @@ class CacheProcessor {
                 .getOptionalValue("quarkus.cache.type", String.class)
                 .filter(CacheRecorder.TYPE::equals)
                 .isPresent();
-    }
-
-    /** What is cached of a result, as Jackson writes types. */
-    private static String valueType(Method method) {
-        Type returned = method.getGenericReturnType();
-        Class<?> raw = method.getReturnType();
-        boolean later = raw == Uni.class || CompletionStage.class.isAssignableFrom(raw);
-        Type value =
-                later && returned instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : returned;
-        return TypeFactory.defaultInstance().constructType(value).toCanonical();
     }
 }

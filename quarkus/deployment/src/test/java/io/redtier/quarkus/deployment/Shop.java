@@ -7,6 +7,7 @@ import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.document.PolicyDocument;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.unchecked.Unchecked;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.LocalDate;
@@ -80,6 +81,15 @@ public class Shop {
     @Locked(value = "orders", key = "#id")
     public String order(String id, Callable<String> work) throws Exception {
         return work.call();
+    }
+
+    /** Asks for the lock as another request would. */
+    public String orderInAnotherThread(String id) {
+        return Uni.createFrom()
+                .item(Unchecked.supplier(() -> order(id, () -> "never")))
+                .runSubscriptionOn(task -> new Thread(task).start())
+                .await()
+                .indefinitely();
     }
 
     @RateLimited("later")

@@ -93,8 +93,11 @@ class ShopIT {
     }
 
     @Test
-    void aValueThatJsonCannotHoldIsNamed() {
-        assertThatThrownBy(() -> shop.odd()).hasMessageContainingAll("cache \"odd\"", "JSON");
+    void cachesAValueThatJsonCannotHold() {
+        Shop.Odd first = shop.odd();
+        assertThat(shop.odd()).isNotSameAs(first).isInstanceOf(Shop.Odd.class);
+        assertThat(redtier.cache("odd", Object.class).explain("()").where().name())
+                .isEqualTo("REDIS");
     }
 
     @Test
@@ -111,7 +114,8 @@ class ShopIT {
     @Test
     void oneAtATimeHasTheLockOfAKey() throws Exception {
         assertThat(shop.order("1", () -> shop.order("2", () -> "both"))).isEqualTo("both");
-        assertThatThrownBy(() -> shop.order("1", () -> shop.order("1", () -> "both")))
+        assertThat(shop.order("1", () -> shop.order("1", () -> "nested"))).isEqualTo("nested");
+        assertThatThrownBy(() -> shop.order("1", () -> shop.orderInAnotherThread("1")))
                 .isInstanceOf(LockNotAcquiredException.class);
         assertThat(shop.order("1", () -> "again")).isEqualTo("again");
     }

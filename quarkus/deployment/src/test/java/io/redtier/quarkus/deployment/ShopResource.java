@@ -40,7 +40,7 @@ public class ShopResource {
     @GET
     @Path("order")
     public String order() throws Exception {
-        return shop.order("7", () -> shop.order("7", () -> "never"));
+        return shop.order("7", () -> shop.orderInAnotherThread("7"));
     }
 
     @GET

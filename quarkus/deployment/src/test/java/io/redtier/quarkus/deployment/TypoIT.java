@@ -3,7 +3,6 @@ package io.redtier.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.quarkus.cache.CacheResult;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
@@ -35,16 +34,6 @@ class TypoIT {
         Uni<String> later() {
             return Uni.createFrom().item("");
         }
-
-        @CacheResult(cacheName = "products")
-        String text(String id) {
-            return id;
-        }
-
-        @CacheResult(cacheName = "products")
-        Integer number(String id) {
-            return 1;
-        }
     }
 
     private static void tellsAll(Throwable failure) {
@@ -53,8 +42,7 @@ class TypoIT {
         assertThat(text.toString())
                 .contains("Wrong.typo: there is no parameter \"#tenat\"; write #tenant")
                 .contains("Wrong.property: java.lang.String has no property \"lenght\"")
-                .contains("@Locked(\"orders\")", "return a CompletionStage")
-                .contains("cache \"products\" has values of one type");
+                .contains("@Locked(\"orders\")", "return a CompletionStage");
     }
 
     @Test

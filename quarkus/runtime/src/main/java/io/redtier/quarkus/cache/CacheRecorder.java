@@ -6,6 +6,7 @@ import io.quarkus.cache.CacheManagerInfo;
 import io.quarkus.cache.runtime.CacheManagerImpl;
 import io.quarkus.runtime.annotations.Recorder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -16,7 +17,7 @@ public class CacheRecorder {
     public static final String TYPE = "redtier";
 
     /** @param types of the values, by the names of their caches, as Jackson writes types */
-    public CacheManagerInfo caches(Map<String, String> types) {
+    public CacheManagerInfo caches(Map<String, List<String>> types) {
         return new CacheManagerInfo() {
             @Override
             public boolean supports(Context context) {
@@ -28,7 +29,7 @@ public class CacheRecorder {
                 return () -> {
                     Map<String, Cache> caches = new HashMap<>();
                     for (String name : context.cacheNames()) {
-                        caches.put(name, new PolicyCache(name, types.getOrDefault(name, Object.class.getName())));
+                        caches.put(name, new PolicyCache(name, types.getOrDefault(name, List.of())));
                     }
                     return new CacheManagerImpl(caches);
                 };

@@ -1,54 +1,87 @@
 package io.redtier.quarkus.cache;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quarkus.arc.Arc;
 import io.quarkus.cache.CompositeCacheKey;
 import io.quarkus.cache.DefaultCacheKey;
 import io.quarkus.cache.runtime.AbstractCache;
+import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
-import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.method.KeyText;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.key.KeyParts;
+import io.redtier.runtime.objects.ObjectCache;
 import io.smallrye.mutiny.Uni;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A cache of the policy document, as Quarkus calls it. Thread-safe. */
 final class PolicyCache extends AbstractCache {
     private final String name;
-    private final TypeReference<Object> type;
+    private final List<String> declaredTypes;
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final Map<Method, ObjectCache> byMethod = new ConcurrentHashMap<>();
+    private volatile ObjectCache untyped;
 
-    /** @param type of the values, as Jackson writes it */
-    PolicyCache(String name, String type) {
+    /** @param declaredTypes what the cache's annotated methods return, as Jackson writes types */
+    PolicyCache(String name, List<String> declaredTypes) {
         this.name = name;
-        JavaType values = TypeFactory.defaultInstance().constructFromCanonical(type);
-        this.type = new TypeReference<>() {
-            @Override
-            public Type getType() {
-                return values;
-            }
-        };
+        this.declaredTypes = declaredTypes;
     }
 
-    // Asked for at each use: Quarkus makes the caches before there is a Redtier. The library keeps one of each.
-    private Cache<Object> cache() {
-        return redtier().cache(name, type);
-    }
-
+    // Quarkus creates the caches before there is a Redtier.
     private static Redtier redtier() {
         return Arc.container().instance(Redtier.class).get();
     }
 
-    private static String text(Object key) {
+    private ObjectCache objects(Type type) {
+        return redtier().objectCaches().get(name, type, loader);
+    }
+
+    private ObjectCache objects(String type) {
+        return objects(TypeFactory.defaultInstance().withClassLoader(loader).constructFromCanonical(type));
+    }
+
+    /** Returns the cache for the type that the calling method declares. */
+    private ObjectCache forCaller() {
+        Method method = CachedMethodInterceptor.takeMethod();
+        if (method != null) {
+            return byMethod.computeIfAbsent(method, key -> objects(CachedMethodInterceptor.valueType(method)));
+        }
+        // A pending change is plain JSON, and only the annotated methods tell its type.
+        return declaredTypes.size() == 1 && isWrittenBehind() ? objects(declaredTypes.get(0)) : untyped();
+    }
+
+    private ObjectCache untyped() {
+        if (untyped == null) {
+            // Makes the types known, so that entries of the annotated methods can be read without calling them.
+            declaredTypes.forEach(this::objects);
+            untyped = objects(Object.class);
+        }
+        return untyped;
+    }
+
+    private boolean isWrittenBehind() {
+        return redtier()
+                .document()
+                .map(document -> document.caches().get(name))
+                .filter(policy -> policy.strategy() == CacheEntry.Strategy.WriteBehind)
+                .isPresent();
+    }
+
+    private static Object shared(Object key) {
         Objects.requireNonNull(key, NULL_KEYS_NOT_SUPPORTED_MSG);
         if (key instanceof DefaultCacheKey) {
-            return KeyText.of(KeyText.several());
+            return new KeyParts(new Object[0]);
         }
-        return KeyText.of(key instanceof CompositeCacheKey several ? KeyText.several(several.getKeyElements()) : key);
+        return key instanceof CompositeCacheKey several ? new KeyParts(several.getKeyElements()) : key;
     }
 
     @Override
@@ -57,37 +90,41 @@ final class PolicyCache extends AbstractCache {
     }
 
     /** Of all instances that miss, one calls the method. */
-    // The build has compared the types of the cache's methods.
     @SuppressWarnings("unchecked")
     @Override
-    public <K, V> Uni<V> get(K key, Function<K, V> loader) {
-        String text = text(key);
-        return Workers.call(
-                () -> (V) cache().get(text, unused -> loader.apply(key)).value());
+    public <K, V> Uni<V> get(K key, Function<K, V> method) {
+        ObjectCache objects = forCaller();
+        Object shared = shared(key);
+        return Workers.call(() -> (V) objects.get(shared, () -> method.apply(key)));
     }
 
     /** The same, and no thread is held while the value is loaded. */
-    // The build has compared the types of the cache's methods.
     @SuppressWarnings("unchecked")
     @Override
-    public <K, V> Uni<V> getAsync(K key, Function<K, Uni<V>> loader) {
-        String text = text(key);
+    public <K, V> Uni<V> getAsync(K key, Function<K, Uni<V>> method) {
+        ObjectCache objects = forCaller();
+        Object shared = shared(key);
         return Workers.returning(Uni.createFrom()
-                .completionStage(() -> redtier().asyncCache(name, type).get(text, unused -> loader.apply(key)
-                        .map(value -> (Object) value)
-                        .subscribeAsCompletionStage()))
-                .map(found -> (V) found.value()));
+                .completionStage(() -> objects.getAsync(
+                        shared,
+                        CallerContext.capture(() -> method.apply(key)),
+                        BlockingOperationControl.isBlockingAllowed()))
+                .map(value -> (V) value));
     }
 
     @Override
     public Uni<Void> invalidate(Object key) {
-        String text = text(key);
-        return Workers.call(() -> cache().invalidate(text)).replaceWithVoid();
+        Object shared = shared(key);
+        return change(() -> untyped().evict(shared));
     }
 
     @Override
     public Uni<Void> invalidateAll() {
-        return Workers.call(() -> cache().invalidateAll()).replaceWithVoid();
+        return change(() -> untyped().clear());
+    }
+
+    private static Uni<Void> change(Runnable change) {
+        return Workers.call(Executors.callable(change)).replaceWithVoid();
     }
 
     /** The keys are in Redis, with those of other applications, and nobody reads them all. */

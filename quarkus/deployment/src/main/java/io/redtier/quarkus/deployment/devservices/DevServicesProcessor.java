@@ -10,6 +10,7 @@ import io.quarkus.deployment.builditem.CuratedApplicationShutdownBuildItem;
 import io.quarkus.deployment.builditem.DevServicesResultBuildItem;
 import io.quarkus.deployment.dev.devservices.DevServicesConfig;
 import io.quarkus.deployment.pkg.builditem.CurateOutcomeBuildItem;
+import io.redtier.quarkus.config.PolicyProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ class DevServicesProcessor {
         return Stream.of(POLICY_DIRECTORY, "redtier.policy.dir")
                         .flatMap(name -> config.getOptionalValue(name, String.class).stream())
                         .anyMatch(directory -> running == null || !directory.equals(running.policyDirectory()))
-                || Files.exists(MOUNTED);
+                || Files.exists(MOUNTED)
+                || !PolicyProperties.of(config).isEmpty();
     }
 
     /** Where the policies may be: first where people edit them, then where the build has copied them to. */

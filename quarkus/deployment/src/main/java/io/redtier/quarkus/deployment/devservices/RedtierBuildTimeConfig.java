@@ -16,7 +16,7 @@ public interface RedtierBuildTimeConfig {
     interface DevServices {
         /**
          * Whether dev mode and tests get a Redis in memory, with the policies of {@code redtier/policies.json} among the
-         * resources, if no policy directory is configured or mounted.
+         * resources, if no policy directory is configured or mounted, and the properties declare no policies.
          */
         @WithDefault("true")
         boolean enabled();

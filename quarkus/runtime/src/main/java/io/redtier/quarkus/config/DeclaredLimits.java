@@ -1,0 +1,85 @@
+package io.redtier.quarkus.config;
+
+import io.quarkus.runtime.annotations.ConfigGroup;
+import io.quarkus.runtime.annotations.ConfigPhase;
+import io.quarkus.runtime.annotations.ConfigRoot;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithName;
+import io.smallrye.config.WithParentName;
+import java.util.Map;
+import java.util.Optional;
+
+/** Limits that apply while no policy document is mounted. */
+@ConfigMapping(prefix = "redtier.limits")
+@ConfigRoot(phase = ConfigPhase.RUN_TIME)
+public interface DeclaredLimits {
+    /** Limits by name. */
+    @WithParentName
+    Map<String, Entry> byName();
+
+    /** A rate limit that the application's properties declare. */
+    @ConfigGroup
+    interface Entry {
+        /** Prefix of its keys in Redis; by default derived from redtier.redis.key-prefix. */
+        Optional<String> keyPrefix();
+
+        /** FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket or LeakyBucket. Required. */
+        Optional<String> algorithm();
+
+        /** Requests per window. Required. */
+        @WithName("rate.limit")
+        Optional<Long> rateLimit();
+
+        /** Length of the window, such as 1m. Required. */
+        @WithName("rate.window")
+        Optional<String> rateWindow();
+
+        /** With TokenBucket: how many requests may come together. */
+        @WithName("rate.burst")
+        Optional<Long> rateBurst();
+
+        /** With LeakyBucket: how many requests may wait. */
+        @WithName("rate.queue-size")
+        Optional<Long> rateQueueSize();
+
+        /** What is counted, separated by commas, such as ClientIp or Header:X-User-Id. Required. */
+        Optional<String> key();
+
+        /** Enforce, or Shadow to count without rejecting. */
+        Optional<String> mode();
+
+        /** Paths that the limit applies to, separated by commas. */
+        @WithName("when.paths")
+        Optional<String> whenPaths();
+
+        /** HTTP methods that the limit applies to, separated by commas. */
+        @WithName("when.methods")
+        Optional<String> whenMethods();
+
+        /** Headers that a request must have, as name or name:value, separated by commas. */
+        @WithName("when.headers")
+        Optional<String> whenHeaders();
+
+        /** Networks that the limit applies to, separated by commas. */
+        @WithName("when.client-cidrs")
+        Optional<String> whenClientCidrs();
+
+        /** Networks that are exempt, separated by commas. */
+        @WithName("when.not-client-cidrs")
+        Optional<String> whenNotClientCidrs();
+
+        /** What one request counts as. */
+        Optional<Long> cost();
+
+        /** HTTP status of a rejection. */
+        @WithName("response.status")
+        Optional<Integer> responseStatus();
+
+        /** Draft, Legacy or None. */
+        @WithName("response.headers")
+        Optional<String> responseHeaders();
+
+        /** Allow, Deny or LocalShare. */
+        Optional<String> onRedisFailure();
+    }
+}

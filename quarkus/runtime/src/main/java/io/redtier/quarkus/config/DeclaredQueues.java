@@ -1,0 +1,50 @@
+package io.redtier.quarkus.config;
+
+import io.quarkus.runtime.annotations.ConfigGroup;
+import io.quarkus.runtime.annotations.ConfigPhase;
+import io.quarkus.runtime.annotations.ConfigRoot;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithName;
+import io.smallrye.config.WithParentName;
+import java.util.Map;
+import java.util.Optional;
+
+/** Queues that apply while no policy document is mounted. */
+@ConfigMapping(prefix = "redtier.queues")
+@ConfigRoot(phase = ConfigPhase.RUN_TIME)
+public interface DeclaredQueues {
+    /** Queues by name. */
+    @WithParentName
+    Map<String, Entry> byName();
+
+    /** A queue that the application's properties declare. */
+    @ConfigGroup
+    interface Entry {
+        /** Prefix of its keys in Redis; by default derived from redtier.redis.key-prefix. */
+        Optional<String> keyPrefix();
+
+        /** How many jobs a process runs concurrently. */
+        Optional<Integer> workers();
+
+        /** After how many failures a job becomes a dead letter. */
+        Optional<Integer> maxAttempts();
+
+        /** Delay before the first retry. */
+        @WithName("backoff.initial")
+        Optional<String> backoffInitial();
+
+        /** Growth of the delay with each retry. */
+        @WithName("backoff.factor")
+        Optional<Integer> backoffFactor();
+
+        /** Longest delay before a retry. */
+        @WithName("backoff.max")
+        Optional<String> backoffMax();
+
+        /** After how long a silent worker loses its job. */
+        Optional<String> visibilityTimeout();
+
+        /** How long the id of a completed job is remembered. */
+        Optional<String> keepCompleted();
+    }
+}

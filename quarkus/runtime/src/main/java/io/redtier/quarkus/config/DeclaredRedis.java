@@ -1,0 +1,24 @@
+package io.redtier.quarkus.config;
+
+import io.quarkus.runtime.annotations.ConfigPhase;
+import io.quarkus.runtime.annotations.ConfigRoot;
+import io.smallrye.config.ConfigMapping;
+import java.util.Optional;
+
+/** The Redis of the policies that the properties declare. */
+@ConfigMapping(prefix = "redtier.redis")
+@ConfigRoot(phase = ConfigPhase.RUN_TIME)
+public interface DeclaredRedis {
+
+    /** host:port, redis://host:port or rediss://host:port; by default 127.0.0.1:6379. */
+    Optional<String> address();
+
+    /** ACL user. */
+    Optional<String> username();
+
+    /** Password. */
+    Optional<String> password();
+
+    /** Prefix of this application's keys; by default "app:". */
+    Optional<String> keyPrefix();
+}
