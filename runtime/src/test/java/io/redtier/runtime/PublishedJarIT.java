@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Test;
 
 /** Dependencies of the published library: none that the app's framework manages in another version. */
 class PublishedJarIT {
+    /** Applications do not inherit such a dependency. */
+    private static final Pattern OPTIONAL =
+            Pattern.compile("<dependency>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);
+
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(.+?)</artifactId>");
 
     @Test
@@ -30,7 +34,7 @@ class PublishedJarIT {
         String pom = Files.readString(Path.of(".flattened-pom.xml"));
 
         assertThat(pom).doesNotContain("<parent>", "<dependencyManagement>");
-        List<String> artifacts = ARTIFACT.matcher(pom)
+        List<String> artifacts = ARTIFACT.matcher(OPTIONAL.matcher(pom).replaceAll(""))
                 .results()
                 .map((MatchResult found) -> found.group(1))
                 .toList();

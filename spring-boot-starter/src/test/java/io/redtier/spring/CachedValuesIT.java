@@ -1,6 +1,7 @@
 package io.redtier.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import jakarta.persistence.CascadeType;
@@ -11,6 +12,7 @@ import jakarta.persistence.OneToMany;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.data.domain.Page;
@@ -32,6 +35,7 @@ import org.springframework.security.core.userdetails.UserDetails;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import redis.clients.jedis.Jedis;
 
 /** The types of real frameworks as values and keys, between two instances of an application. */
 class CachedValuesIT {
@@ -91,6 +95,16 @@ class CachedValuesIT {
             return CompletableFuture.completedFuture(TENANT.get());
         }
 
+        @Cacheable({"a", "b"})
+        public CompletableFuture<Optional<UUID>> maybeLater(String key) {
+            return CompletableFuture.completedFuture(Optional.of(UUID.randomUUID()));
+        }
+
+        @Cacheable("a")
+        public Mono<UUID> failing(String key) {
+            return Mono.error(new IllegalStateException("the database is down"));
+        }
+
         @Cacheable("a")
         public Mono<UUID> mono(String key) {
             return Mono.fromSupplier(UUID::randomUUID);
@@ -110,7 +124,10 @@ class CachedValuesIT {
 
     private static ConfigurableApplicationContext instance() {
         return Applications.start(Applications.builder(REDIS.server(), Service.class)
-                .properties("redtier.redis.key-prefix=shared:", "redtier.cache.signing-key=a-key-for-this-test"));
+                .properties(
+                        "redtier.redis.key-prefix=shared:",
+                        "redtier.caches.b.ttl=1h",
+                        "redtier.cache.signing-key=a-key-for-this-test"));
     }
 
     @AfterAll
@@ -211,6 +228,24 @@ class CachedValuesIT {
         }
         assertThat(other().later("plain").join()).isEqualTo("north");
         assertThat(other().laterOnce("sync").join()).isEqualTo("north");
+    }
+
+    @Test
+    void anAsynchronousMethodFillsAllItsCaches() {
+        Optional<UUID> value = one().maybeLater("maybe").join();
+
+        assertThat(other().maybeLater("maybe").join()).isEqualTo(value);
+        assertThat(second.getBean(CacheManager.class).getCache("b").get("maybe").get())
+                .isEqualTo(value);
+    }
+
+    @Test
+    void aFailedAsynchronousMissLeavesNoLease() {
+        assertThat(one().failing("failing").onErrorComplete().block()).isNull();
+
+        try (Jedis redis = REDIS.server().connect()) {
+            await().until(() -> redis.keys("*{failing}:lease").isEmpty());
+        }
     }
 
     @Test

@@ -71,6 +71,11 @@ public final class CacheWorkers implements AutoCloseable {
                         : new Generations(redis, key, KeySchema.generationCopyKey(keyPrefix, cache)));
     }
 
+    /** Logs once, and reports to the operator, why a cache does not keep values as they are. */
+    public void reportAltered(String cache, String reason) {
+        notCached.add(cache, reason);
+    }
+
     NotCachedReasons notCached() {
         return notCached;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * the key was not invalidated since it began. Thread-safe.
  */
 public final class SharedLoad {
-    /** Nobody waits for a shared lease, so it can outlast slow methods whatever the policy's lease is. */
+    /** Only version 0.2.0 waits for a shared lease, so it can outlast slow methods whatever the policy's lease is. */
     private static final Duration MIN_LEASE = Duration.ofMinutes(5);
 
     private static final SharedLoad NOT_STORED = new SharedLoad(null, false);

@@ -71,6 +71,8 @@ public final class HandleFactory implements AutoCloseable {
     private final Map<CacheHandle, CacheSteps<?>> steps = new ConcurrentHashMap<>();
     private final Map<CacheHandle, AsyncCache<?>> asyncCaches = new ConcurrentHashMap<>();
 
+    private final Map<CacheHandle, PendingWrites<?>> pendingWrites = new ConcurrentHashMap<>();
+
     private record CacheHandle(String name, JavaType type) {}
 
     /**
@@ -163,7 +165,12 @@ public final class HandleFactory implements AutoCloseable {
     }
 
     private <T> PendingWrites<T> changes(String name, JavaType type) {
-        return new PendingWrites<>(name, json, type, policies, earlier);
+        @SuppressWarnings("unchecked")
+        PendingWrites<T> changes = (PendingWrites<T>) pendingWrites.computeIfAbsent(
+                new CacheHandle(name, type),
+                handle -> new PendingWrites<>(
+                        name, cacheJson, type, policies, earlier, reason -> cacheWorkers.reportAltered(name, reason)));
+        return changes;
     }
 
     public AsyncLock asyncLock(String name) {

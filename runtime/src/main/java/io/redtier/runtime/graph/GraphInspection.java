@@ -2,7 +2,9 @@ package io.redtier.runtime.graph;
 
 import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.reflect.Constants;
+import io.redtier.runtime.reflect.Equivalence;
 import io.redtier.runtime.reflect.InstanceFields;
+import io.redtier.runtime.reflect.LazyLoading;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -10,10 +12,12 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,6 +37,9 @@ public final class GraphInspection {
     private final Deque<String> path = new ArrayDeque<>();
     /** True while the object's own fields are being walked. */
     private final IdentityHashMap<Object, Boolean> open = new IdentityHashMap<>();
+
+    /** One instance of each record class is checked. */
+    private final Set<Class<?>> reconstructed = new HashSet<>();
 
     private boolean isPlainTree = true;
 
@@ -118,8 +125,7 @@ public final class GraphInspection {
     /** Whether an ArrayList, a LinkedHashSet or a LinkedHashMap can stand in for a collection. */
     private static boolean isOrdinary(Object collection) {
         return collection.getClass().getPackageName().equals("java.util")
-                && !(collection instanceof SortedSet
-                        || collection instanceof SortedMap
+                && !(Equivalence.isSorted(collection)
                         || collection instanceof Queue
                         || collection instanceof IdentityHashMap);
     }
@@ -161,10 +167,24 @@ public final class GraphInspection {
         } else if (!constant && !traits.isStorable()) {
             throw notStorable(type);
         } else if (!constant) {
+            checkReconstruction(value);
             if (container && (traits.writesItself() || extendsJdkContainer(type))) {
                 visitContents(value);
             }
             visitFields(value, traits, lazy);
+        }
+    }
+
+    private void checkReconstruction(Object value) throws NotWholeException {
+        Optional<String> altered = value instanceof Record record && reconstructed.add(value.getClass())
+                ? Reconstruction.alteredComponent(record)
+                : Optional.empty();
+        if (altered.isPresent()) {
+            path.addLast('.' + altered.get());
+            throw problem("is changed again by the record's constructor; compute it in a factory method instead");
+        }
+        if (Reconstruction.isAlteredJsonTree(value)) {
+            throw problem("is a JSON tree whose numbers would change their type; return a record instead");
         }
     }
 

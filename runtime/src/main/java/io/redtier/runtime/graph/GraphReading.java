@@ -57,6 +57,7 @@ final class GraphReading implements ObjectResolver, UnmarshallingObjectInputFilt
     }
 
     private long count(Collection<?> elements) {
+        weigh(elements, elements.size());
         long count = 0;
         for (Object element : elements) {
             count += 1 + nestedElements.getOrDefault(element, 0L);

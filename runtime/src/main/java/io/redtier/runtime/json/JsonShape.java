@@ -141,7 +141,9 @@ public record JsonShape(String text, Fidelity fidelity) {
                 if (changesJson(field.getAnnotations())) {
                     atBest(Fidelity.UNKNOWN);
                 }
-                text.append(field.getName()).append(':');
+                JsonProperty renamed = field.getAnnotation(JsonProperty.class);
+                text.append(renamed == null || renamed.value().isEmpty() ? field.getName() : renamed.value())
+                        .append(':');
                 if (!add(typeOf(field, type), depth + 1)) {
                     return false;
                 }

@@ -120,6 +120,10 @@ public final class WholeJson<T> {
         try {
             return reader.readValue(stored);
         } catch (JsonProcessingException e) {
+            if (e.getCause() instanceof OutOfMemoryError shortage) {
+                // It says nothing about the JSON.
+                throw shortage;
+            }
             // Jackson's message would quote the value.
             throw notOfType(e.getClass().getSimpleName());
         }

@@ -2,6 +2,7 @@ package io.redtier.runtime.key;
 
 import io.redtier.runtime.reflect.Constants;
 import io.redtier.runtime.reflect.InstanceFields;
+import io.redtier.runtime.reflect.LazyLoading;
 import java.io.File;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -20,6 +21,8 @@ import java.util.Calendar;
 import java.util.Collection;
 import java.util.Currency;
 import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,11 +81,18 @@ final class KeyIdentity {
         if (key instanceof Enum<?> constant) {
             return tagged(constant.getDeclaringClass().getName(), constant.name());
         }
+        checkEqualsContents(key);
         String container = container(key, depth + 1);
         if (container != null) {
             return container;
         }
-        return InstanceFields.isJdk(key.getClass()) ? jdkValue(key) : object(key, depth + 1);
+        return InstanceFields.isJdk(key.getClass())
+                ? jdkValue(key)
+                : object(
+                        LazyLoading.of(key.getClass())
+                                .map(lazy -> lazy.unproxied(key))
+                                .orElse(key),
+                        depth + 1);
     }
 
     /** Returns null if the key is no container. Implementations do not count, as in {@code equals}. */
@@ -167,10 +177,7 @@ final class KeyIdentity {
                 fields.add(tagged(field.getName(), text(component(field, key), depth)));
             }
         } else if (ValueObjects.hasEquals(type)) {
-            for (Map.Entry<String, Object> field :
-                    ValueObjects.identifyingFields(key).entrySet()) {
-                fields.add(tagged(field.getKey(), text(field.getValue(), depth)));
-            }
+            return valueObject(key, depth);
         } else if (key instanceof CharSequence || key instanceof Number) {
             fields.add(key.toString());
         } else if (Constants.nameOf(key) != null) {
@@ -179,6 +186,32 @@ final class KeyIdentity {
             throw new UnstableKeyException(type, "does not implement equals", false);
         }
         return joined(type.getName(), fields.stream());
+    }
+
+    private String valueObject(Object key, int depth) throws UnstableKeyException {
+        ValueObjects.Identity identity = ValueObjects.identify(key);
+        List<String> fields = new ArrayList<>();
+        for (Map.Entry<String, Object> field : identity.fields().entrySet()) {
+            fields.add(tagged(field.getKey(), text(field.getValue(), depth)));
+        }
+        return joined(identity.type().getName(), fields.stream());
+    }
+
+    /** Rejects a custom collection whose {@code equals} compares more than its elements. */
+    private static void checkEqualsContents(Object key) throws UnstableKeyException {
+        if (!(key instanceof Collection || key instanceof Map)
+                || InstanceFields.isJdk(key.getClass())
+                || !ValueObjects.hasEquals(key.getClass())) {
+            return;
+        }
+        Object plain = key instanceof Map<?, ?> map
+                ? new HashMap<>(map)
+                : key instanceof Set<?> set ? new HashSet<>(set) : new ArrayList<>((Collection<?>) key);
+        // Hibernate's lists are equal only to themselves, and are commonly passed for their elements.
+        if (!key.equals(plain) && !LazyLoading.isHibernate(key.getClass())) {
+            throw new UnstableKeyException(
+                    key.getClass(), "is a collection that compares more than its elements", false);
+        }
     }
 
     private static Object component(Field field, Object record) throws UnstableKeyException {

@@ -3,6 +3,7 @@ package io.redtier.runtime.key;
 import io.redtier.runtime.reflect.InstanceFields;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -31,17 +32,21 @@ final class ValueObjects {
         return HAS_EQUALS.get(type);
     }
 
-    /** Returns the fields that identify a key, by name. Fields that are null or 0 are omitted. */
-    static Map<String, Object> identifyingFields(Object key) throws UnstableKeyException {
-        Class<?> type = key.getClass();
+    /**
+     * What identifies a key.
+     *
+     * @param type   the most general class of which an instance can be equal to it
+     * @param fields by name; those that are null or 0 are omitted
+     */
+    record Identity(Class<?> type, Map<String, Object> fields) {}
+
+    static Identity identify(Object key) throws UnstableKeyException {
         try {
-            Object copy = SerializableClassRegistry.getInstance().lookup(type).callNonInitConstructor(Object.class);
-            for (Field field : InstanceFields.of(type)) {
-                field.set(copy, field.get(key));
+            Object copy = mostGeneralCopy(key, key.getClass());
+            if (copy == null) {
+                throw new UnstableKeyException(key.getClass(), "is not equal to a copy of itself", false);
             }
-            if (!isEqual(key, copy)) {
-                throw new UnstableKeyException(type, "is not equal to a copy of itself", false);
-            }
+            Class<?> type = copy.getClass();
             Map<String, Object> identifying = new LinkedHashMap<>();
             for (Field field : InstanceFields.of(type)) {
                 Object value = field.get(key);
@@ -55,10 +60,26 @@ final class ValueObjects {
                     }
                 }
             }
-            return identifying;
+            return new Identity(type, identifying);
         } catch (IllegalAccessException | RuntimeException | LinkageError e) {
-            throw new UnstableKeyException(type, "has fields that cannot be read", true);
+            throw new UnstableKeyException(key.getClass(), "has fields that cannot be read", true);
         }
+    }
+
+    /** Returns an equal copy of the given class or a superclass; null if there is none. */
+    private static Object mostGeneralCopy(Object key, Class<?> type) throws IllegalAccessException {
+        if (InstanceFields.isJdk(type)) {
+            return null;
+        }
+        Object general = mostGeneralCopy(key, type.getSuperclass());
+        if (general != null || Modifier.isAbstract(type.getModifiers())) {
+            return general;
+        }
+        Object copy = SerializableClassRegistry.getInstance().lookup(type).callNonInitConstructor(Object.class);
+        for (Field field : InstanceFields.of(type)) {
+            field.set(copy, field.get(key));
+        }
+        return isEqual(key, copy) ? copy : null;
     }
 
     private static boolean isEqual(Object key, Object copy) {

@@ -12,9 +12,11 @@ import java.util.Optional;
  *
  * @param shape           fingerprint of its structure, the same in applications that declare the same record
  * @param name            fingerprint of its full name, which tells apart two such records in one application
- * @param trustsUnlabeled whether JSON of this type cannot have lost data, whoever wrote it
+ * @param trustsUnlabeled whether JSON of this type cannot have lost data, whichever client wrote it
+ * @param isShapeComplete whether the shape determines the JSON
  */
-record JsonType(JavaType type, WholeJson<Object> json, long shape, int name, boolean trustsUnlabeled) {
+record JsonType(
+        JavaType type, WholeJson<Object> json, long shape, int name, boolean trustsUnlabeled, boolean isShapeComplete) {
     static Optional<JsonType> of(JavaType type, ObjectMapper mapper) {
         return JsonShape.of(type)
                 .map(shape -> new JsonType(
@@ -22,6 +24,7 @@ record JsonType(JavaType type, WholeJson<Object> json, long shape, int name, boo
                         new WholeJson<>(mapper, type),
                         Digests.fingerprint(shape.text()),
                         (int) Digests.fingerprint(type.toCanonical()),
-                        shape.fidelity() != JsonShape.Fidelity.UNKNOWN));
+                        shape.fidelity() != JsonShape.Fidelity.UNKNOWN,
+                        shape.fidelity() != JsonShape.Fidelity.UNKNOWN && mapper.getPropertyNamingStrategy() == null));
     }
 }

@@ -147,7 +147,7 @@ public final class ObjectCache {
      * As {@link #get}, for a method that returns a stage.
      *
      * @param mayBlock whether the calling thread may wait for Redis. If so, the method starts in it, unless the call has
-     *                 waited in vain for another load; else it starts in a thread of the library
+     * timed out waiting for another load; else it starts in a thread of the library
      */
     public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> method, boolean mayBlock) {
         CacheKey stable = entries.key(key);
@@ -210,6 +210,7 @@ public final class ObjectCache {
                     ? null
                     : fallback.putIfAbsent(key, value, entries.codec().declared());
         }
+        changes.expect(value);
         return exclusive.putIfAbsent(
                 cached -> {
                     Lookup<Object> hit = entries.serve(stable, cached);

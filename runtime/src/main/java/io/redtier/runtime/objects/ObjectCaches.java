@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +34,11 @@ public final class ObjectCaches {
             Executor blockingCalls) {}
 
     /** What all types of one cache share. */
-    private record Shared(LabeledCache redis, AllowedClasses allowed, LocalFallback fallback) {}
+    private record Shared(
+            LabeledCache redis,
+            AllowedClasses allowed,
+            LocalFallback fallback,
+            AtomicReference<JavaType> typeOfChanges) {}
 
     private record Handle(String name, JavaType type, ClassLoader loader) {}
 
@@ -72,14 +77,16 @@ public final class ObjectCaches {
                 name -> new Shared(
                         parts.entries().apply(name),
                         new AllowedClasses(),
-                        settings.fallbackTtl() == null ? null : new LocalFallback(settings, time)));
+                        settings.fallbackTtl() == null ? null : new LocalFallback(settings, time),
+                        new AtomicReference<>()));
         ObjectGraphs graphs = new ObjectGraphs(handle.loader(), cache.allowed().forType(handle.type()));
         return new ObjectCache(
                 new Entries(
                         handle.name(),
                         cache.redis(),
                         new ObjectCodec(handle.name(), handle.type(), jsonTypes, graphs, signer)),
-                new PendingChanges(parts.changes().apply(handle.name(), handle.type())),
+                new PendingChanges(
+                        type -> parts.changes().apply(handle.name(), type), handle.type(), cache.typeOfChanges()),
                 cache.fallback(),
                 parts.blockingCalls());
     }

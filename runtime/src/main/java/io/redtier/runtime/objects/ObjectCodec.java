@@ -117,7 +117,10 @@ final class ObjectCodec {
         }
         JsonType type = jsonTypes.find(label.shape(), label.name(), declaredJson);
         require(type != null, "its type is unknown, or has changed");
-        Object value = type.json().readTrusted(entry.body());
+        // The shape does not cover what annotations or a naming strategy make of the fields.
+        Object value = type.isShapeComplete()
+                ? type.json().readTrusted(entry.body())
+                : type.json().read(entry.body());
         return type.type().equals(declared) ? value : conforming(value);
     }
 

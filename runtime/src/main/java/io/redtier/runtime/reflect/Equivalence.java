@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.Spliterator;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 
 /**
  * Compares a value with a decoded copy field by field, because {@code equals} is often missing or compares only an id.
@@ -72,7 +74,10 @@ public final class Equivalence {
             return compare(reference.get(), ((AtomicReference<?>) copy).get());
         }
         // Some, such as AtomicLong and StringBuilder, have no equals but print all their state.
-        return unless(Objects.deepEquals(original, copy) || original.toString().equals(copy.toString()));
+        boolean printed = original instanceof CharSequence
+                || original.getClass().getPackageName().endsWith(".atomic")
+                || original instanceof Pattern;
+        return unless(printed ? original.toString().equals(copy.toString()) : Objects.deepEquals(original, copy));
     }
 
     private String fields(Object original, Object copy) {
@@ -151,10 +156,18 @@ public final class Equivalence {
     }
 
     private static List<?> comparator(Object container) {
-        Object comparator = container instanceof SortedSet<?> set
-                ? set.comparator()
-                : container instanceof SortedMap<?, ?> map ? map.comparator() : null;
+        Spliterator<?> keys = keysOf(container);
+        Object comparator = keys.hasCharacteristics(Spliterator.SORTED) ? keys.getComparator() : null;
         return comparator == null ? List.of() : List.of(comparator.getClass());
+    }
+
+    /** Returns whether a collection or map is sorted, also behind a wrapper such as {@code unmodifiableMap}. */
+    public static boolean isSorted(Object container) {
+        return keysOf(container).hasCharacteristics(Spliterator.SORTED);
+    }
+
+    private static Spliterator<?> keysOf(Object container) {
+        return (container instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) container).spliterator();
     }
 
     private static String unless(boolean same) {

@@ -7,6 +7,7 @@ import io.redtier.runtime.WriteBehindFullException;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.CacheEntry.WriteBehind;
+import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.json.TypedJson;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.policy.ActivePolicy;
@@ -16,7 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
 /** Records and finds the pending changes of one cache, in current and previous locations. Thread-safe. */
 public final class PendingWrites<T> {
@@ -26,7 +27,9 @@ public final class PendingWrites<T> {
 
     private final String cache;
     private final TypedJson<T> json;
-    private final Supplier<WholeJson<T>> checked;
+    private final WholeJson<T> checked;
+    private final boolean isTyped;
+    private final Consumer<String> alteredValues;
     private final PolicyStore policies;
     private final PreviousWriteLocations earlier;
 
@@ -39,9 +42,22 @@ public final class PendingWrites<T> {
      */
     public PendingWrites(
             String cache, ObjectMapper json, JavaType type, PolicyStore policies, PreviousWriteLocations earlier) {
+        this(cache, json, type, policies, earlier, reason -> {});
+    }
+
+    /** @param alteredValues is told why a change is recorded with less than its value had */
+    public PendingWrites(
+            String cache,
+            ObjectMapper json,
+            JavaType type,
+            PolicyStore policies,
+            PreviousWriteLocations earlier,
+            Consumer<String> alteredValues) {
+        this.isTyped = !type.isJavaLangObject();
+        this.alteredValues = alteredValues;
         this.cache = cache;
         this.json = new TypedJson<>("cache \"" + cache + '"', json, type);
-        this.checked = () -> new WholeJson<>(json, type);
+        this.checked = new WholeJson<>(json, type);
         this.policies = policies;
         this.earlier = earlier;
     }
@@ -51,12 +67,12 @@ public final class PendingWrites<T> {
     }
 
     T read(byte[] value) throws IOException {
-        return json.read(value);
+        return checked.readTrusted(value);
     }
 
     /** As {@link #read}, and fails if the change was recorded as another type. */
     T readChecked(byte[] value) throws IOException {
-        return checked.get().read(value);
+        return checked.read(value);
     }
 
     /**
@@ -157,7 +173,20 @@ public final class PendingWrites<T> {
     /** Replaces a pending change of the same key; returns whether there was one. */
     boolean replace(Site site, String key, T value) {
         // Without limits on number and size: it replaces another change, and the current policy does not limit it.
-        return site.partitionOf(key(key)).replace(key, json.write(value), Long.MAX_VALUE) == Partition.Append.NOTED;
+        return site.partitionOf(key(key)).replace(key, toJson(value), Long.MAX_VALUE) == Partition.Append.NOTED;
+    }
+
+    /** A change is recorded even if JSON alters it: the origin gets the same JSON, and a rejected change would be lost. */
+    private byte[] toJson(T value) {
+        try {
+            return isTyped && value != null ? checked.write(value) : json.write(value);
+        } catch (NotWholeException e) {
+            alteredValues.accept("a change is written behind incompletely: " + e.getMessage());
+            return json.write(value);
+        } catch (IOException e) {
+            // Throws the same failure, with the cache's name.
+            return json.write(value);
+        }
     }
 
     private String key(String key) {
@@ -169,7 +198,7 @@ public final class PendingWrites<T> {
     }
 
     private byte[] written(Site site, String key, T value) {
-        byte[] written = json.write(value);
+        byte[] written = toJson(value);
         long largest = site.policy().storage().maxValueSize();
         if (written.length > largest) {
             throw new IllegalArgumentException("the value of key \"" + key + "\" for cache \"" + cache + "\" has "

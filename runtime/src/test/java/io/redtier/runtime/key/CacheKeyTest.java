@@ -21,7 +21,7 @@ class CacheKeyTest {
     record Vendor(long id) {}
 
     /** Equal by its id alone, and remembers its hash code. */
-    static final class Entity {
+    static class Entity {
         final Long id;
         final Object session = new Object();
         int hash;
@@ -39,6 +39,20 @@ class CacheKeyTest {
         public int hashCode() {
             hash = Objects.hashCode(id);
             return hash;
+        }
+    }
+
+    static final class Tags extends ArrayList<String> {
+        boolean all;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Tags tags && all == tags.all && super.equals(tags);
+        }
+
+        @Override
+        public int hashCode() {
+            return Boolean.hashCode(all);
         }
     }
 
@@ -90,6 +104,7 @@ class CacheKeyTest {
         Entity hashed = new Entity(7L);
         assertThat(hashed.hashCode()).isEqualTo(7);
 
+        assertThat(CacheKey.of(new Entity(7L) {})).as("an equal subclass").isEqualTo(CacheKey.of(hashed));
         assertThat(CacheKey.of(hashed)).isEqualTo(CacheKey.of(new Entity(7L)));
         assertThat(CacheKey.of(new LinkedHashSet<>(List.of("b", "a"))))
                 .isEqualTo(CacheKey.of(new LinkedHashSet<>(List.of("a", "b"))));
@@ -108,6 +123,7 @@ class CacheKeyTest {
         assertThatThrownBy(() -> CacheKey.of(this)).hasMessageContaining("CacheKeyTest does not implement equals");
         assertThatThrownBy(() -> CacheKey.of(new Entity(null)))
                 .hasMessageContaining("is not equal to a copy of itself");
+        assertThatThrownBy(() -> CacheKey.of(new Tags())).hasMessageContaining("compares more than its elements");
         assertThatThrownBy(() -> CacheKey.of(cycle)).hasMessageContaining("contains itself");
     }
 }

@@ -151,6 +151,7 @@ class ObjectCacheOperationsIT {
                             .value())
                     .isEqualTo(lamp);
             app.cache(Product.class).evict(42L);
+            assertThat(app.cache(Object.class).find(42L).value()).isEqualTo(lamp);
             assertThat(app.cache(Product.class).read(42L).hit().value()).isEqualTo(lamp);
             assertThat(app.cache(Product.class).read(43L).hit())
                     .as("a change of a narrower type")

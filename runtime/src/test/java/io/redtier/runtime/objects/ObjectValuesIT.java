@@ -3,7 +3,9 @@ package io.redtier.runtime.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.objects.Values.Box;
 import io.redtier.runtime.objects.Values.Customer;
@@ -17,11 +19,15 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -66,6 +72,17 @@ class ObjectValuesIT {
 
     record Parent(List<Object> children) {}
 
+    record Url(String path) {
+        Url {
+            path = "/api" + path;
+        }
+    }
+
+    record Headers(Map<String, String> byName) {}
+
+    record Event(
+            @JsonFormat(pattern = "yyyy-MM-dd HH:mm:ss") Date at) {}
+
     @BeforeAll
     static void start() {
         app = Instance.start(REDIS.server(), Instance.PLAIN, null);
@@ -85,6 +102,19 @@ class ObjectValuesIT {
     @Test
     void singletonsKeepTheirIdentity() {
         assertThat(copyOf(new Box<>(State.LOADING)).content()).isSameAs(State.LOADING);
+    }
+
+    @Test
+    @SuppressWarnings("JavaUtilDate")
+    void whatJsonWouldLoseSurvives() {
+        Map<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        names.put("Accept", "text/html");
+
+        assertThat(copyOf(new Headers(Collections.unmodifiableMap(names)))
+                        .byName()
+                        .get("accept"))
+                .isEqualTo("text/html");
+        assertThat(copyOf(new Event(new Date(789))).at().getTime()).isEqualTo(789);
     }
 
     @Test
@@ -125,6 +155,8 @@ class ObjectValuesIT {
                         new Box<>(Stream.of(1)),
                         new Box<>(lambda),
                         new Session(),
+                        new Url("/x"),
+                        JsonNodeFactory.instance.objectNode().put("amount", new BigDecimal("12345678901234567.89")),
                         parent,
                         deep,
                         new Object())

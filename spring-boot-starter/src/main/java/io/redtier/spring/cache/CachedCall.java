@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicReference;
 final class CachedCall extends PolicyCache {
     private final AtomicReference<Read> miss = new AtomicReference<>();
 
+    /** The next cache of the same annotation; null if there is none. */
+    private volatile CachedCall next;
+
     CachedCall(String name, RedtierCacheManager manager, ObjectCache objects, boolean transactionAware) {
         super(name, manager, objects, transactionAware);
     }
@@ -24,6 +27,18 @@ final class CachedCall extends PolicyCache {
     /** Spring runs the method where this future completes, so a thread that may block does the lookup itself. */
     @Override
     public CompletableFuture<?> retrieve(Object key) {
+        // For an asynchronous method Spring reads only the first of several caches, but puts into all.
+        return lookUp(key)
+                .thenCompose(hit -> hit != null || next == null
+                        ? CompletableFuture.completedFuture(hit)
+                        : next.retrieve(key).thenApply(ignored -> null));
+    }
+
+    void precede(CachedCall other) {
+        next = other;
+    }
+
+    private CompletableFuture<ValueWrapper> lookUp(Object key) {
         return CallingThread.mayBlock()
                 ? asFuture(() -> CompletableFuture.completedFuture(get(key)))
                 : objects().readAsync(SpringKeys.of(key)).thenApply(this::remembered);
@@ -37,8 +52,6 @@ final class CachedCall extends PolicyCache {
     @Override
     public void put(Object key, Object value) {
         Read read = miss.getAndSet(null);
-        // For an asynchronous method Spring reads only the first of several caches. The others may have been evicted
-        // since.
         if (read != null) {
             write(read.prepareStore(value), read::abandon);
         }

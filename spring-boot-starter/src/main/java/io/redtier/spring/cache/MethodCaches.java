@@ -59,7 +59,11 @@ final class MethodCaches {
     private Type type(CacheOperationInvocationContext<?> context) {
         Method method = context.getMethod();
         Class<?> target = context.getTarget().getClass();
-        return types.computeIfAbsent(new MethodClassKey(method, target), key -> values(returned(method, target)));
+        return types.computeIfAbsent(
+                new MethodClassKey(method, target),
+                key -> KotlinDetector.isSuspendingFunction(method)
+                        ? TypeOf.resolved(returned(method, target))
+                        : values(returned(method, target)));
     }
 
     private static ResolvableType returned(Method method, Class<?> target) {
@@ -81,11 +85,11 @@ final class MethodCaches {
             return Object.class;
         }
         if (raw == Optional.class || CompletionStage.class.isAssignableFrom(raw)) {
-            return values(returned.getGeneric(0));
+            return TypeOf.resolved(returned.getGeneric(0));
         }
         ReactiveAdapter reactive = ReactiveAdapterRegistry.getSharedInstance().getAdapter(raw);
         if (reactive != null && !reactive.isMultiValue()) {
-            return values(returned.getGeneric(0));
+            return TypeOf.resolved(returned.getGeneric(0));
         }
         return TypeOf.resolved(
                 reactive != null && reactive.isMultiValue()

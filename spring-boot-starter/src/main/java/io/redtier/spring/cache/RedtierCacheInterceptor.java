@@ -11,8 +11,9 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * Spring's interceptor, extended to tell Redtier's caches which method calls them. This works with whatever resolver, cache
@@ -21,6 +22,13 @@ import org.springframework.core.ReactiveAdapterRegistry;
 final class RedtierCacheInterceptor extends CacheInterceptor {
     /** The reads of the innermost intercepted call, while Spring resolves its caches. */
     private static final ThreadLocal<List<CachedCall>> READS = new ThreadLocal<>();
+
+    private static final ClassValue<Boolean> IS_REACTIVE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+        }
+    };
 
     private final transient MethodCaches methods = new MethodCaches();
 
@@ -35,9 +43,14 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
             CacheOperationInvocationContext<CacheOperation> context, CacheResolver resolver) {
         List<Cache> caches = methods.forCall(super.getCaches(context, resolver), context);
         List<CachedCall> reads = READS.get();
+        CachedCall previous = null;
         for (Cache cache : caches) {
             if (reads != null && cache instanceof CachedCall read) {
                 reads.add(read);
+                if (previous != null) {
+                    previous.precede(read);
+                }
+                previous = read;
             }
         }
         return caches;
@@ -48,30 +61,41 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
         List<CachedCall> outer = READS.get();
         List<CachedCall> reads = new ArrayList<>(1);
         READS.set(reads);
-        Object result = null;
+        Object result;
         try {
             result = super.execute(invoker, target, method, arguments);
-            return result;
+        } catch (RuntimeException | Error e) {
+            end(reads);
+            throw e;
         } finally {
             READS.set(outer);
-            // The lease of an asynchronous miss expires if nothing is put. Nobody waits for it.
-            if (!isAsynchronous(method, result)) {
-                reads.forEach(CachedCall::end);
+        }
+        return reads.isEmpty() ? result : endingAfter(result, method, () -> end(reads));
+    }
+
+    private static void end(List<CachedCall> reads) {
+        reads.forEach(CachedCall::end);
+    }
+
+    private static Object endingAfter(Object result, Method method, Runnable end) {
+        if (result instanceof CompletionStage<?> stage) {
+            CompletionStage<?> unused = stage.whenComplete((value, failure) -> end.run());
+        } else if (result != null && result.getClass().getName().startsWith("reactor.core.")) {
+            return ReactorResults.finallyRunning(result, end);
+        } else if (!IS_REACTIVE.get(method.getReturnType())) {
+            end.run();
+        }
+        // The lease of a miss expires if another reactive type puts nothing.
+        return result;
+    }
+
+    /** Loaded only if the application has Reactor. */
+    private static final class ReactorResults {
+        static Object finallyRunning(Object result, Runnable end) {
+            if (result instanceof Mono<?> mono) {
+                return mono.doAfterTerminate(end).doOnCancel(end);
             }
+            return result instanceof Flux<?> flux ? flux.doAfterTerminate(end).doOnCancel(end) : result;
         }
     }
-
-    private static boolean isAsynchronous(Method method, Object result) {
-        return result != null
-                && (result instanceof CompletionStage
-                        || KotlinDetector.isSuspendingFunction(method)
-                        || IS_REACTIVE.get(method.getReturnType()));
-    }
-
-    private static final ClassValue<Boolean> IS_REACTIVE = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
-        }
-    };
 }

@@ -1,10 +1,10 @@
-package io.redtier.runtime.graph;
+package io.redtier.runtime.reflect;
 
 import java.lang.reflect.Method;
 import java.util.Optional;
 
 /** Asks Hibernate, if the application has it, what an entity has not loaded yet. Thread-safe. */
-final class LazyLoading {
+public final class LazyLoading {
     private static final String PACKAGE = "org.hibernate.";
 
     private static final ClassValue<Optional<LazyLoading>> OF_CLASS = new ClassValue<>() {
@@ -32,12 +32,12 @@ final class LazyLoading {
     }
 
     /** Returns the checks for Hibernate's collections, proxies and enhanced entities; empty for other classes. */
-    static Optional<LazyLoading> of(Class<?> type) {
+    public static Optional<LazyLoading> of(Class<?> type) {
         return OF_CLASS.get(type);
     }
 
     /** Returns whether a class is Hibernate's own. Its transient fields tie it to a session and are not data. */
-    static boolean isHibernate(Class<?> type) {
+    public static boolean isHibernate(Class<?> type) {
         return type.getName().startsWith(PACKAGE);
     }
 
@@ -53,16 +53,16 @@ final class LazyLoading {
         return isManaged(type.getSuperclass());
     }
 
-    boolean isLoaded(Object value) {
+    public boolean isLoaded(Object value) {
         return (Boolean) call(isInitialized, value);
     }
 
-    boolean isLoaded(Object entity, String property) {
+    public boolean isLoaded(Object entity, String property) {
         return (Boolean) call(isPropertyInitialized, entity, property);
     }
 
     /** Returns the entity behind a loaded proxy, and any other value unchanged. */
-    Object unproxied(Object value) {
+    public Object unproxied(Object value) {
         return call(unproxy, value);
     }
 
