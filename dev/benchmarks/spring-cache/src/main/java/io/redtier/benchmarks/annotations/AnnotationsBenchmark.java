@@ -29,6 +29,8 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
     private static final String REDTIER = "@Cacheable, Redtier";
     private static final String SPRING = "@Cacheable, Spring Data Redis";
     private static final int STARTS = 7;
+    private static final int GRAPH_THREADS = 16;
+    private static final double GOAL = 1.5;
 
     @Option(names = "--quick", description = "Short rounds: about a minute in all.")
     private boolean quick;
@@ -46,6 +48,7 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
             for (int threads : new int[] {1, 16, 64}) {
                 hits(redis, threads);
             }
+            graphHits(redis, GRAPH_THREADS);
         }
         figures.add(new Figure(
                 "start of an application, later by, median of " + STARTS, StartTimes.difference(STARTS), "ms", 150));
@@ -56,8 +59,8 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
     private void hits(RedisProcess redis, int threads) {
         redis.empty();
         try (Redtier redtier = Policies.redtier(redis, threads, Map.of());
-                ConfigurableApplicationContext ours = run(redis, redtier);
-                ConfigurableApplicationContext theirs = run(redis, null)) {
+                ConfigurableApplicationContext ours = run(redis, redtier, false);
+                ConfigurableApplicationContext theirs = run(redis, null, false)) {
             Cache<Item> direct = redtier.cache("products", Item.class);
             Contest contest = new Contest("cached call", threads)
                     .with(DIRECT, random -> direct.get(Integer.toString(random), key -> new Item(key, "lamp", 1999))
@@ -70,8 +73,30 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
                     REDTIER + ": calls/s" + suffix, contest.median(REDTIER, Outcome::opsPerSecond), ""));
             figures.add(Figure.reported(REDTIER + " / " + DIRECT + suffix, contest.ratio(REDTIER, DIRECT), ""));
             figures.add(new Figure(
-                    REDTIER + " / Spring Data Redis" + suffix, contest.ratio(REDTIER, SPRING), "", 1.0, true));
+                    REDTIER + " / Spring Data Redis" + suffix, contest.ratio(REDTIER, SPRING), "", GOAL, true));
         }
+    }
+
+    private void graphHits(RedisProcess redis, int threads) {
+        redis.empty();
+        try (Redtier redtier = Policies.redtier(redis, threads, Map.of());
+                ConfigurableApplicationContext ours = run(redis, redtier, true);
+                ConfigurableApplicationContext theirs = run(redis, null, true)) {
+            Contest contest = new Contest("cached entity graph", threads)
+                    .with(REDTIER, orders(ours))
+                    .with(SPRING, orders(theirs))
+                    .run(quick ? Effort.QUICK : Effort.FULL);
+            String suffix = ", entity graph of 5 KB, threads: " + threads;
+            figures.add(Figure.reported(
+                    REDTIER + ": calls/s" + suffix, contest.median(REDTIER, Outcome::opsPerSecond), ""));
+            figures.add(new Figure(
+                    REDTIER + " / Spring Data Redis" + suffix, contest.ratio(REDTIER, SPRING), "", GOAL, true));
+        }
+    }
+
+    private static Operation orders(ConfigurableApplicationContext application) {
+        Items items = application.getBean(Items.class);
+        return random -> items.order(Integer.toString(random));
     }
 
     private static Operation annotated(ConfigurableApplicationContext application) {
@@ -80,7 +105,7 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
     }
 
     /** @param redtier null: with Spring Data Redis */
-    private static ConfigurableApplicationContext run(RedisProcess redis, Redtier redtier) {
+    private static ConfigurableApplicationContext run(RedisProcess redis, Redtier redtier, boolean graphs) {
         return new SpringApplicationBuilder(CachedApplication.class)
                 .initializers(context -> {
                     if (redtier != null) {
@@ -90,6 +115,7 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
                 })
                 .properties(
                         "spring.main.web-application-type=none",
+                        "bench.graphs=" + graphs,
                         "spring.data.redis.port=" + redis.port(),
                         "redtier.enabled=" + (redtier != null),
                         redtier == null ? "spring.cache.type=redis" : "spring.main.lazy-initialization=false")

@@ -2,6 +2,7 @@ package io.redtier.benchmarks.annotations;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
@@ -22,8 +23,9 @@ class CachedApplication {
         return new Items();
     }
 
-    /** JSON of the one type, as Redtier has it. */
+    /** JSON of the one type, as Redtier has it. For entity graphs Spring Data Redis keeps its default, Java serialization. */
     @Bean
+    @ConditionalOnProperty(name = "bench.graphs", havingValue = "false", matchIfMissing = true)
     RedisCacheConfiguration products() {
         return RedisCacheConfiguration.defaultCacheConfig()
                 .serializeValuesWith(SerializationPair.fromSerializer(new JacksonJsonRedisSerializer<>(Item.class)));
