@@ -103,6 +103,7 @@ public class PolicyReconciliation {
         reportNew(PolicyStatuses.NOT_INTERCEPTED, object, before, status);
         PolicyWarnings.TYPES.forEach(type -> reportNew(type, object, before, status));
         reportNew(WithheldResponses.RESPONSES_NOT_CACHED, object, before, status);
+        reportNew(UncachedValues.VALUES_NOT_CACHED, object, before, status);
         reportNew(CacheEmptying.NOT_EMPTIED, object, before, status);
         if (emptied.isNew()) {
             reporter.emptied(object, emptied.emptied());

@@ -78,6 +78,7 @@ final class PolicyStatuses {
         if (!documents.isEmpty()) {
             notIntercepted(bypasses).ifPresent(conditions::add);
             WithheldResponses.condition(policy, decisions.keySet(), before).ifPresent(conditions::add);
+            UncachedValues.condition(policy, decisions.keySet()).ifPresent(conditions::add);
         }
         conditions.addAll(PolicyWarnings.of(policy, since.keySet()));
         status.setConditions(
