@@ -22,14 +22,13 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{/* The port of the webhook. Upgrades with --reuse-values bring the values of an earlier chart, which lack what is new. */}}
 {{- define "redtier.webhookPort" -}}{{ .Values.injection.port | default 8443 }}{{- end }}
 
-{{/* Of the operator's container and that of `helm test`. Values of an earlier chart have none, see above. */}}
+{{/* Of the operator's container and that of `helm test`. The value is absent when the user sets it to null, and in the values of 0.1.0.
+     Other values that 0.1.0 lacks tell the two cases apart; the same upgrade may set some of them. */}}
 {{- define "redtier.containerSecurityContext" -}}
 {{- if .Values.containerSecurityContext }}
 {{- toYaml .Values.containerSecurityContext }}
-{{- else if not (hasKey .Values "watchNamespaces") -}}
-allowPrivilegeEscalation: false
-readOnlyRootFilesystem: true
-capabilities: {drop: [ALL]}
+{{- else if not (and (hasKey .Values "watchNamespaces") (hasKey .Values "aggregateClusterRoles") (hasKey .Values "deletionProtection")) }}
+{{- dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) | toYaml }}
 {{- end }}
 {{- end }}
 
@@ -64,10 +63,8 @@ capabilities: {drop: [ALL]}
   value: {{ .Values.logLevel | quote }}
 - name: REDTIER_REDISCLUSTER_IMAGE_REPOSITORY
   value: {{ .Values.redisImageRepository | quote }}
-{{- with .Values.exporterImage }}
 - name: REDTIER_REDISCLUSTER_EXPORTER_IMAGE
-  value: {{ . | quote }}
-{{- end }}
+  value: {{ .Values.exporterImage | default "docker.io/oliver006/redis_exporter:v1.86.0" | quote }}
 {{- with .Values.redisImagePullSecrets }}
 - name: REDTIER_REDISCLUSTER_IMAGE_PULL_SECRETS
   value: {{ include "redtier.names" . | quote }}
@@ -84,7 +81,7 @@ capabilities: {drop: [ALL]}
 - name: REDTIER_INJECTION_WEBHOOK_PORT
   value: {{ include "redtier.webhookPort" . | quote }}
 - name: REDTIER_INJECTION_EVICT_WITHOUT_SIDECAR
-  value: {{ .Values.injection.evictWithoutSidecar | quote }}
+  value: {{ .Values.injection.evictWithoutSidecar | default false | quote }}
 {{- end }}
 {{- /* Also for the gateways of RedisClusters, which run the same image. */}}
 - name: REDTIER_INJECTION_IMAGE

@@ -5,6 +5,8 @@
 {{- range $name, $value := .thresholds }}
 {{- $rules = regexReplaceAll (printf "[0-9.]+ # %s\n" $name) $rules (printf "%v\n" $value) }}
 {{- end }}
+{{- /* A threshold without a value keeps the number in the file. */}}
+{{- $rules = regexReplaceAll "([0-9]) # [a-zA-Z]+\n" $rules "${1}\n" }}
 {{- with .runbooks }}
 {{- $rules = regexReplaceAll "runbook_url: [^#]+" $rules (printf "runbook_url: %s" .) }}
 {{- end }}
@@ -25,7 +27,7 @@ spec:
 {{- end }}
 {{- with .Values.dashboards }}
 {{- if .enabled }}
-{{- $labels := .labels }}
+{{- $labels := .labels | default (dict "grafana_dashboard" "1") }}
 {{- range $path, $_ := $.Files.Glob "monitoring/dashboards/*.json" }}
 ---
 apiVersion: v1
