@@ -1,0 +1,58 @@
+# shellcheck shell=bash
+# Summaries of the XML reports of Surefire and Failsafe. Sourced; expects ROOT. Checked by dev/demo/check-tests.
+# Each function takes a file and reads only the reports that are newer.
+
+ALLOWED_SKIPS=$ROOT/.ci/allowed-skips
+
+# Prints a line per test, with fields separated by tabs: outcome, test, reason, report. The outcomes are passed, failed, disabled (by
+# an annotation) and aborted (by an assumption).
+test_results() {
+  # shellcheck disable=SC2016
+  find "$ROOT" -name '.?*' -prune -o -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec awk '
+    function attribute(key) { return match($0, " " key "=\"[^\"]*\"") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 4) : "" }
+    function report(outcome, reason) {
+      gsub(/\t/, " ", reason)
+      printf "%s\t%s\t%s\t%s\n", outcome, test, reason == "" ? "no reason given" : substr(reason, 1, 500), FILENAME
+      test = aborted = ""
+    }
+    # AssertJ gives its reason on the line after the exception.
+    aborted { sub(/^assumption was not met due to: /, ""); report("aborted", $0) }
+    /^ *<testcase / { test = attribute("classname") "." attribute("name") }
+    test == "" { next }
+    /^ *<(error|failure)[ >]/ { report("failed", attribute("message") == "" ? attribute("type") : attribute("message")); next }
+    /^ *<skipped.*CDATA/ {
+      sub(/.*CDATA\[[^ ]* ?(Assumption failed: )?/, "")
+      if ($0 == "") aborted = 1; else report("aborted", $0)
+      next
+    }
+    /^ *<skipped/ { report("disabled", attribute("message")); next }
+    /^ *<testcase .*\/>$/ || /^ *<\/testcase>/ { report("passed", "") }' {} + \
+    | sed -e "s/&apos;/'/g" -e 's/&quot;/"/g' -e 's/&#1[03];/ /g' -e 's/&#xa;/ /g' -e 's/&lt;/</g' -e 's/&gt;/>/g' -e 's/&amp;/\&/g'
+}
+
+# Names each failed test, its message and the file with its output.
+failed_tests() {
+  test_results "$1" | awk -F '\t' '$1 == "failed" {
+    output = $4; sub(/\/TEST-/, "/", output); sub(/\.xml$/, "-output.txt", output)
+    printf "failed: %s: %s\n  its output: %s\n", $2, $3, output }'
+}
+
+# Counts the skipped tests by reason.
+skipped_tests() {
+  test_results "$1" | awk -F '\t' '$1 == "disabled" || $1 == "aborted" { print $3 }' | sort | uniq -c | sort -rn \
+    | sed 's/^ *\([0-9]*\) /skipped: \1: /'
+}
+
+# Fails if an assumption skipped a test for a reason that ALLOWED_SKIPS does not list.
+check_skips() {
+  test_results "$1" | awk -F '\t' -v list="${ALLOWED_SKIPS#"$ROOT"/}" '
+    FILENAME != "-" { if ($0 !~ /^(#|$)/) allowed[$0]; next }
+    $1 == "aborted" {
+      for (reason in allowed) if (index($3, reason)) next
+      printf "failed: %s was skipped: %s\n  Install what it needs, or add the reason to %s.\n", $2, $3, list
+      status = 1
+    }
+    END { exit status }' "$ALLOWED_SKIPS" -
+}
+
+any_test_ran() { [ "$(test_results "$1" | grep -c '^\(passed\|failed\)')" != 0 ]; }
