@@ -15,8 +15,11 @@ import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** Whose login the binding Secret of a RedisCluster holds through its life, and where passwords come from. */
 @QuarkusTest
@@ -145,12 +148,16 @@ class BindingIT {
         }
     }
 
+    /** Retries the connection too: a Service starts to route only after its pod, and so the RedisCluster, is ready. */
     private static Jedis logIn(ClusterUnderTest shop, Map<String, String> binding) {
-        Jedis jedis = new Jedis(shop.address("shop"), 6379, 20_000);
-        await("the user is there")
+        HostAndPort service = new HostAndPort(shop.address("shop"), 6379);
+        JedisClientConfig credentials = shop.configuration()
+                .user(binding.get("username"))
+                .password(binding.get("password"))
+                .build();
+        return await("the Service accepts the user " + binding.get("username"))
                 .atMost(ClusterUnderTest.PATIENCE)
-                .ignoreExceptions()
-                .until(() -> "OK".equals(jedis.auth(binding.get("username"), binding.get("password"))));
-        return jedis;
+                .ignoreExceptionsInstanceOf(JedisException.class)
+                .until(() -> new Jedis(service, credentials), jedis -> "PONG".equals(jedis.ping()));
     }
 }
