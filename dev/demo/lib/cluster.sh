@@ -89,7 +89,7 @@ kill_cluster() {
 }
 
 cluster() {
-  local action=${1:-} name=dev named= port=0 images=()
+  local action=${1:-} name=dev named= real= port=0 images=()
   [ $# -eq 0 ] || shift
   case "$action" in
     up | down | status | kubeconfig) ;;
@@ -98,11 +98,12 @@ cluster() {
   esac
   while [ $# -gt 0 ]; do
     case "$action $1" in
+      *" --real") real=yes && shift && continue ;;
       *" --name") [ $# -gt 1 ] || usage_error "cluster $action: --name needs a name" ; name=$2 named=yes ;;
       "up --port") [ $# -gt 1 ] || usage_error "cluster up: --port needs a number from 1 to 65535" ; port=$2 ;;
       "up --images") [ $# -gt 1 ] || usage_error "cluster up: --images needs a file" ; images+=(--images "$2") ;;
-      "up "*) usage_error "cluster up: unknown option '$1'; write --name NAME, --port PORT or --images FILE" ;;
-      *) usage_error "cluster $action: unknown option '$1'; write --name NAME" ;;
+      "up "*) usage_error "cluster up: unknown option '$1'; write --name NAME, --port PORT, --images FILE or --real" ;;
+      *) usage_error "cluster $action: unknown option '$1'; write --name NAME or --real" ;;
     esac
     shift 2
   done
@@ -110,6 +111,13 @@ cluster() {
     || usage_error "cluster: --name '$name' is no name; write up to 40 lower-case letters, digits and dashes"
   check_port "cluster up" "$port"
   CLUSTER=$CLUSTERS/$name
+  # Without --name, down and kubeconfig mean the real cluster if the default embedded cluster does not exist.
+  if [[ -z "$named" && "$action" =~ ^(down|kubeconfig)$ && ! -d "$CLUSTER" ]] && real_cluster_exists; then real=yes; fi
+  if [ -n "$real" ]; then
+    [ -z "$named${images[*]}" ] || usage_error "cluster $action: --name and --images are for embedded clusters; there is only one real cluster"
+    real_cluster "$action" "$port"
+    return
+  fi
   case "$action" in
     up) cluster_up "$name" "$port" "${images[@]}" ;;
     down) cluster_down "$name" ;;
@@ -193,5 +201,9 @@ cluster_status() {
       printf '%-20s %-9s %-8s %-8s %s\n' "${dir##*/}" died - - "log: $dir/log; clear up with: ./redtier cluster down$(name_option "${dir##*/}")"
     fi
   done
+  if [ -z "$2" ] && real_cluster_exists; then
+    say "The real cluster exists; see its nodes with: ./redtier cluster status --real"
+    found=yes
+  fi
   [ -n "$found" ] || say "No cluster is up. Start one with: ./redtier cluster up"
 }

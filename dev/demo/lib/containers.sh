@@ -49,14 +49,15 @@ allow_registries() {
   } >"$CONTAINERS/registries.conf"
 }
 
+# make_container_base [IMAGE MORE_PACKAGES]
 make_container_base() {
-  podman image exists "$CONTAINER_BASE" && return
-  local root=$CONTAINERS/root
+  local image=${1:-$CONTAINER_BASE} root=$CONTAINERS/root
+  podman image exists "$image" && return
   # One that was interrupted has left the kernel's own file systems there.
   umount "$root/proc" "$root/sys" 2>/dev/null || :
   rm -rf --one-file-system "$root"
-  debootstrap --variant=minbase --include=openjdk-17-jre-headless,redis-server,redis-tools bookworm "$root" http://deb.debian.org/debian
+  debootstrap --variant=minbase --include="openjdk-17-jre-headless,redis-server,redis-tools${2:+,$2}" bookworm "$root" http://deb.debian.org/debian
   rm -rf "$root"/var/cache/apt/* "$root"/var/lib/apt/lists/* "$root"/usr/share/{doc,man,locale}
-  tar c -C "$root" . | podman import - "$CONTAINER_BASE"
+  tar c -C "$root" . | podman import - "$image"
   rm -rf "$root"
 }

@@ -244,6 +244,7 @@ clean() {
       dir=${dir%/} && die "cluster '${dir##*/}' is up; stop it first: ./redtier cluster down$(name_option "${dir##*/}")"
     fi
   done
+  ! real_cluster_exists || die "the real cluster is up; stop it first: ./redtier cluster down --real"
   stop_leftover
   rm -rf "$STATE" "$ROOT"/{*,dev/*}/target
   say "Removed $STATE and the modules' target folders."

@@ -1,0 +1,279 @@
+# shellcheck shell=bash
+# ./redtier cluster up --real: a control plane and two nodes, each in a network namespace without a route out.
+# Sourced; expects ROOT, STATE and the files of dev/demo/lib.
+#
+# The control plane (10.200.0.1) routes between the nodes. Node N has the address 10.200.N.2, and its pods are in 10.244.N.0/24.
+
+REAL=$STATE/real-cluster
+# Namespaces and cgroups have fixed names. This link leads to the checkout that owns them.
+REAL_OWNER=/run/redtier-real-cluster
+REAL_NODES=(1 2)
+REAL_PROGRAMS=$TOOLS/kubernetes
+REAL_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 etcd coredns)
+
+real_cluster_exists() { [ -d "$REAL" ]; }
+real_cluster_is_up() { real_cluster_exists && real_kubectl get --raw /readyz --request-timeout 10s >/dev/null 2>&1; }
+real_kubectl() { "$TOOLS/kubectl" --kubeconfig "$REAL/kubeconfig" --cache-dir "$REAL/cache" "$@"; }
+
+check_real_cluster_needs() {
+  [ "$(uname -s)" = Linux ] || die "the real cluster needs Linux; this is $(uname -s). Use kind: ./redtier test --kubernetes --kind"
+  [ "$(id -u)" = 0 ] || die "the real cluster needs root, for namespaces and cgroups; run this with sudo."
+  [ -x "$REAL_PROGRAMS/bin/kubelet" ] || command -v micromamba >/dev/null \
+    || die "the real cluster needs micromamba, which installs Kubernetes from conda-forge; install micromamba and put it on PATH."
+  case "$STATE" in
+    /run/* | /var/lib/* | /var/log/*) die "the nodes of the real cluster cannot see $STATE; set REDTIER_STATE to a directory outside /run, /var/lib and /var/log." ;;
+  esac
+}
+
+install_real_cluster_programs() {
+  ensure_tools
+  ensure_programs containerd:containerd runc:runc /usr/lib/cni/ptp:containernetworking-plugins iptables:iptables ip:iproute2 \
+    socat:socat openssl:openssl podman:podman debootstrap:debootstrap
+  [ -x "$REAL_PROGRAMS/bin/kubelet" ] || progress "installed Kubernetes from conda-forge" \
+    micromamba create --yes --prefix "$REAL_PROGRAMS" --override-channels --channel conda-forge "${REAL_PACKAGES[@]}"
+}
+
+# real_cluster_up PORT: PORT is that of the API server on 127.0.0.1, or 0 for any free port. Removes the cluster if it fails.
+real_cluster_up() {
+  local begin=$SECONDS
+  check_real_cluster_needs
+  ! real_cluster_exists || die "the real cluster exists already; remove it with: ./redtier cluster down --real"
+  install_real_cluster_programs
+  prepare_node_images
+  ln -sT "$REAL" "$REAL_OWNER" 2>/dev/null \
+    || die "a machine can run only one real cluster, and there is one in $(readlink "$REAL_OWNER"); run ./redtier cluster down --real in that checkout."
+  trap real_cluster_not_started EXIT
+  mkdir -p "$REAL"/{pki,logs}
+  chmod 700 "$REAL"
+  progress "created the network and the certificates" prepare_real_cluster
+  start_machine control-plane
+  forward_api_server "$1"
+  progress "the API server is ready" await_real_cluster control-plane real_cluster_is_up
+  for node in "${REAL_NODES[@]}"; do start_machine node "$node"; done
+  for node in "${REAL_NODES[@]}"; do
+    progress "node-$node is ready" await_real_cluster "node-$node" real_kubectl wait --for=condition=Ready "node/node-$node" --timeout=0
+  done
+  progress "created the StorageClass and its volumes" create_local_volumes
+  progress "loaded the images" load_into_real_cluster "${NODE_IMAGES[@]}"
+  trap stop_jobs EXIT
+  say "The real cluster is up after $((SECONDS - begin)) s."
+}
+
+real_cluster_not_started() {
+  local status=$?
+  trap '' INT TERM
+  stop_jobs
+  real_cluster_down
+  exit "$status"
+}
+
+prepare_real_cluster() {
+  local node control=(ip -netns redtier-control-plane)
+  create_network_namespace control-plane
+  "${control[@]}" address add 10.200.0.1/32 dev lo
+  for node in "${REAL_NODES[@]}"; do
+    create_network_namespace "node-$node"
+    "${control[@]}" link add "node-$node" up type veth peer name eth0 netns "redtier-node-$node"
+    "${control[@]}" address add "10.200.$node.1/24" dev "node-$node"
+    ip -netns "redtier-node-$node" -batch - <<IP
+address add 10.200.$node.2/24 dev eth0
+link set eth0 up
+route add default via 10.200.$node.1
+IP
+    "${control[@]}" route add "10.244.$node.0/24" via "10.200.$node.2"
+    create_cgroup "redtier-node-$node"
+  done
+  cd "$REAL/pki" || return
+  openssl ecparam -name prime256v1 -genkey -noout -out tokens.key
+  create_certificate ca /CN=redtier-real-cluster
+  local signed=(-CA ca.crt -CAkey ca.key -addext "basicConstraints=critical,CA:FALSE")
+  create_certificate server /CN=kube-apiserver "${signed[@]}" \
+    -addext subjectAltName=IP:127.0.0.1,IP:10.200.0.1,IP:10.96.0.1,DNS:kubernetes.default.svc
+  create_certificate admin /O=system:masters/CN=admin "${signed[@]}"
+  write_kubeconfig "$REAL/internal.kubeconfig" 10.200.0.1:6443
+}
+
+create_network_namespace() {
+  ip netns add "redtier-$1"
+  ip -netns "redtier-$1" link set lo up
+  ip netns exec "redtier-$1" sysctl -qw net.ipv4.ip_forward=1
+}
+
+# The parent of a node's pods, in the one hierarchy of cgroups v2 or in each hierarchy of v1.
+create_cgroup() {
+  local hierarchy file
+  while read -r hierarchy; do
+    mkdir -p "$hierarchy/$1"
+    for file in cpuset.cpus cpuset.mems; do
+      [ ! -f "$hierarchy/$file" ] || cat "$hierarchy/$file" >"$hierarchy/$1/$file"
+    done
+  done < <(cgroup_hierarchies)
+  [ ! -f /sys/fs/cgroup/cgroup.subtree_control ] \
+    || sed 's/[^ ][^ ]*/+&/g' /sys/fs/cgroup/cgroup.controllers >/sys/fs/cgroup/cgroup.subtree_control
+}
+
+cgroup_hierarchies() { findmnt --list --noheadings --types cgroup,cgroup2 --output TARGET; }
+
+# create_certificate NAME SUBJECT [OPTION...]
+create_certificate() {
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -noenc -days 365 -keyout "$1.key" -out "$1.crt" -subj "$2" "${@:3}"
+}
+
+# write_kubeconfig FILE SERVER
+write_kubeconfig() {
+  cat >"$1" <<YAML
+apiVersion: v1
+kind: Config
+current-context: redtier-real
+contexts: [{name: redtier-real, context: {cluster: redtier-real, user: redtier-real}}]
+clusters: [{name: redtier-real, cluster: {server: "https://$2", certificate-authority: "$REAL/pki/ca.crt"}}]
+users: [{name: redtier-real, user: {client-certificate: "$REAL/pki/admin.crt", client-key: "$REAL/pki/admin.key"}}]
+YAML
+  chmod 600 "$1"
+}
+
+# detach LOG COMMAND...: starts a process that outlives this script, and sets DETACHED to its ID.
+detach() {
+  setsid "${@:2}" >"$REAL/logs/$1.log" 2>&1 </dev/null 9>&- &
+  DETACHED=$!
+  disown
+}
+
+# start_machine control-plane | start_machine node NUMBER
+start_machine() {
+  local name=$1${2:+-$2}
+  detach "$name" env "PATH=$PATH:$REAL_PROGRAMS/bin" nsenter "--net=/run/netns/redtier-$name" \
+    unshare --pid --mount-proc --uts --kill-child "$ROOT/dev/kubernetes/machine" "$REAL" "$@"
+  echo "$DETACHED" >"$REAL/$name.pid"
+}
+
+# on_machine NAME COMMAND...
+on_machine() { nsenter --all --target "$(pgrep --parent "$(cat "$REAL/$1.pid")")" "${@:2}"; }
+
+# The host reaches the API server through a Unix socket, so that no network interface leads out of the namespaces.
+forward_api_server() {
+  local port=
+  cd "$REAL" || return
+  detach forward-inside nsenter --net=/run/netns/redtier-control-plane socat UNIX-LISTEN:api.socket,fork TCP:10.200.0.1:6443,nodelay
+  detach forward socat "TCP-LISTEN:$1,bind=127.0.0.1,fork,reuseaddr,nodelay" UNIX-CONNECT:api.socket
+  cd "$OLDPWD" || return
+  echo "$DETACHED" >"$REAL/forward.pid"
+  until [ -n "$port" ]; do
+    kill -0 "$DETACHED" 2>/dev/null || die "the real cluster cannot listen on port $1: $(tail -n 1 "$REAL/logs/forward.log"); choose another --port"
+    sleep 0.1
+    port=$(ss -Hltnp | sed -n "s/.* 127\.0\.0\.1:\([0-9]*\) .*pid=$DETACHED,.*/\1/p")
+  done
+  write_kubeconfig "$REAL/kubeconfig" "127.0.0.1:$port"
+}
+
+# await_real_cluster MACHINE COMMAND...: repeats the command until it succeeds; shows the machine's logs if it never does.
+await_real_cluster() {
+  local begin=$SECONDS
+  until "${@:2}" >/dev/null 2>&1; do
+    if ! kill -0 "$(cat "$REAL/$1.pid")" 2>/dev/null || [ $((SECONDS - begin)) -ge "$CLUSTER_START_LIMIT" ]; then
+      tail -n 3 "$REAL/logs/$1"*.log
+      return 1
+    fi
+    sleep 0.5
+  done
+}
+
+# There is no provisioner, so each node gets a fixed number of volumes. A released volume is not reused.
+create_local_volumes() {
+  local node number
+  {
+    cat <<'YAML'
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: local, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+provisioner: kubernetes.io/no-provisioner
+volumeBindingMode: WaitForFirstConsumer
+YAML
+    for node in "${REAL_NODES[@]}"; do
+      for number in {1..30}; do
+        mkdir -p "$REAL/node-$node/lib/volumes/$number"
+        cat <<YAML
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: node-$node-$number}
+spec:
+  storageClassName: local
+  capacity: {storage: 10Gi}
+  accessModes: [ReadWriteOnce]
+  local: {path: /var/lib/volumes/$number}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-$node]}]}]}}
+YAML
+      done
+    done
+  } | real_kubectl create --validate=false -f -
+}
+
+# load_into_real_cluster IMAGE...
+load_into_real_cluster() {
+  local node imports=() import
+  rm -f "$REAL/images.tar"
+  podman save --multi-image-archive --output "$REAL/images.tar" "$@"
+  for node in "${REAL_NODES[@]}"; do
+    on_machine "node-$node" ctr --namespace k8s.io images import "$REAL/images.tar" &
+    imports+=($!)
+  done
+  for import in "${imports[@]}"; do wait "$import"; done
+  rm "$REAL/images.tar"
+}
+
+# Also removes what is left of a cluster that did not start, or that a reboot stopped.
+real_cluster_down() {
+  if [ "$(readlink "$REAL_OWNER")" = "$REAL" ]; then
+    stop_machines
+    rm "$REAL_OWNER"
+  fi
+  rm -rf --one-file-system "$REAL"
+}
+
+stop_machines() {
+  local name pid hierarchy begin=$SECONDS
+  pid=$(cat "$REAL/forward.pid" 2>/dev/null) || pid=
+  # If it has exited, its ID may belong to another process.
+  if [ -n "$pid" ] && [ "/proc/$pid/cwd" -ef "$REAL" ]; then kill -- "-$pid"; fi
+  for name in "${REAL_NODES[@]/#/node-}" control-plane; do
+    [ -e "/run/netns/redtier-$name" ] || continue
+    while [ -n "$(ip netns pids "redtier-$name")" ]; do
+      [ $((SECONDS - begin)) -lt 120 ] || die "processes of $name do not exit; list them with: ip netns pids redtier-$name"
+      ip netns pids "redtier-$name" | xargs -r kill -KILL 2>/dev/null || :
+      sleep 0.2
+    done
+    while read -r hierarchy; do
+      # A cgroup is busy until the kernel has finished killing its containers.
+      until [ ! -d "$hierarchy/redtier-$name" ] || find "$hierarchy/redtier-$name" -type d -delete 2>/dev/null; do
+        [ $((SECONDS - begin)) -lt 120 ] || die "the cgroup $hierarchy/redtier-$name still has processes; run this again when they have exited."
+        sleep 0.2
+      done
+    done < <(cgroup_hierarchies)
+    ip netns delete "redtier-$name"
+  done
+}
+
+# real_cluster ACTION PORT
+real_cluster() {
+  if [ "$1" != up ]; then
+    real_cluster_exists || die "the real cluster is not up; start it with: ./redtier cluster up --real"
+    [ "$(id -u)" = 0 ] || die "the real cluster belongs to root; run this with sudo."
+  fi
+  case "$1" in
+    up)
+      real_cluster_up "$2"
+      say "  export KUBECONFIG=\$(./redtier cluster kubeconfig --real)"
+      say "  ./redtier cluster down --real"
+      ;;
+    down)
+      real_cluster_down
+      say "The real cluster is down; nothing is left of it."
+      ;;
+    kubeconfig) echo "$REAL/kubeconfig" ;;
+    status)
+      real_cluster_is_up || die "the real cluster does not answer; its logs are in $REAL/logs. Remove it with: ./redtier cluster down --real"
+      real_kubectl get nodes
+      ;;
+  esac
+}
