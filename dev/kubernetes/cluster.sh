@@ -16,7 +16,7 @@ real_cluster_is_up() { real_cluster_exists && real_kubectl get --raw /readyz --r
 real_kubectl() { "$TOOLS/kubectl" --kubeconfig "$REAL/kubeconfig" --cache-dir "$REAL/cache" "$@"; }
 
 check_real_cluster_needs() {
-  [ "$(uname -s)" = Linux ] || die "the real cluster needs Linux; this is $(uname -s). Use kind: ./redtier test --kubernetes --kind"
+  [ "$(uname -s)" = Linux ] || die "the real cluster needs Linux; this is $(uname -s)."
   [ "$(id -u)" = 0 ] || die "the real cluster needs root, for namespaces and cgroups; run this with sudo."
   [ -x "$REAL_PROGRAMS/bin/kubelet" ] || command -v micromamba >/dev/null \
     || die "the real cluster needs micromamba, which installs Kubernetes from conda-forge; install micromamba and put it on PATH."
@@ -26,7 +26,8 @@ check_real_cluster_needs() {
 }
 
 install_real_cluster_programs() {
-  ensure_tools
+  ensure_kubectl_and_helm
+  ensure_jdk
   ensure_programs containerd:containerd runc:runc /usr/lib/cni/ptp:containernetworking-plugins iptables:iptables ip:iproute2 \
     socat:socat openssl:openssl podman:podman debootstrap:debootstrap
   [ -x "$REAL_PROGRAMS/bin/kubelet" ] || progress "installed Kubernetes from conda-forge" \
@@ -42,7 +43,7 @@ real_cluster_up() {
   prepare_node_images
   ln -sT "$REAL" "$REAL_OWNER" 2>/dev/null \
     || die "a machine can run only one real cluster, and there is one in $(readlink "$REAL_OWNER"); run ./redtier cluster down --real in that checkout."
-  trap real_cluster_not_started EXIT
+  trap remove_real_cluster_and_exit EXIT
   mkdir -p "$REAL"/{pki,logs}
   chmod 700 "$REAL"
   progress "created the network and the certificates" prepare_real_cluster
@@ -59,7 +60,7 @@ real_cluster_up() {
   say "The real cluster is up after $((SECONDS - begin)) s."
 }
 
-real_cluster_not_started() {
+remove_real_cluster_and_exit() {
   local status=$?
   trap '' INT TERM
   stop_jobs

@@ -18,23 +18,48 @@ prepare_node_images() {
   derive_image docker.io/library/python:3-slim <<<'CMD ["python3"]'
   derive_image docker.io/library/redis:7.0 <<<'CMD ["redis-server"]'
   derive_image docker.io/library/redis:8.0 "$SERVERS/redis-8.0" <<'CONTAINERFILE'
-COPY . /opt/redis
+COPY redis-8.0 /opt/redis
 ENV PATH=/opt/redis/bin:/usr/local/bin:/usr/bin:/bin
 CMD ["redis-server"]
 CONTAINERFILE
+  prepare_database_images
   BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$NODE_BASE" | sed -n '/^  ok /p'
   local module
   for module in "${IMAGE_MODULES[@]}"; do NODE_IMAGES+=("docker.io/redtier/$module:$(product_version)"); done
 }
 
-# derive_image NAME [CONTEXT] <INSTRUCTIONS: builds an image on the base, unless it exists with the same instructions.
+# The databases of ./redtier demo --context, from the programs that the embedded cluster uses.
+prepare_database_images() {
+  local driver
+  unpack_postgres
+  # pg_basebackup of dev/demo/postgres needs the sample app's JDBC driver.
+  build
+  driver=$(echo "$ROOT"/sample-app/target/quarkus-app/lib/main/org.postgresql.postgresql-*.jar)
+  derive_image docker.io/library/postgres:16 "$STATE/postgres-16" "$ROOT/dev/demo/postgres" "$driver" <<'CONTAINERFILE'
+COPY postgres-16 /opt/postgres
+COPY postgres /opt/image
+COPY *.jar /opt/java/
+RUN echo postgres:x:999:999::/tmp:/bin/sh >>/etc/passwd && chmod -R a+rX /opt
+ENV PATH=/opt/image:/opt/postgres/bin:/usr/bin:/bin JAVA_HOME=/usr LISTEN_ADDRESS=0.0.0.0
+ENTRYPOINT ["/bin/sh", "/opt/image/entrypoint.sh"]
+CONTAINERFILE
+  [ -d "$TOOLS/pgbouncer-image" ] || unpack_packages pgbouncer-image bookworm pgbouncer libevent-2.1-7 libc-ares2
+  derive_image "docker.io/$(sed -n 's/^ *image: //p' "$MANIFESTS/pgbouncer.yaml")" "$TOOLS/pgbouncer-image/usr" <<'CONTAINERFILE'
+COPY usr /usr
+ENTRYPOINT ["/usr/sbin/pgbouncer", "/etc/pgbouncer/pgbouncer.ini"]
+CONTAINERFILE
+}
+
+# derive_image NAME [FILE...] <INSTRUCTIONS: builds an image on the base, with these files or directories in its context. It keeps an
+# image that has the same instructions and files.
 derive_image() {
-  local instructions label context=${2:-$CONTAINERS/empty}
+  local instructions label context=$CONTAINERS/context
   instructions="FROM $NODE_BASE"$'\n'$(cat)
-  label=$(cksum <<<"$instructions")
+  label=$({ echo "$instructions" && { [ $# = 1 ] || find "${@:2}" -type f -exec cksum {} +; }; } | sort | cksum)
   NODE_IMAGES+=("$1")
   [ "$(podman image inspect --format '{{index .Labels "instructions"}}' "$1" 2>/dev/null)" != "$label" ] || return 0
-  mkdir -p "$context"
-  echo "$instructions" >"$CONTAINERS/Containerfile"
-  progress "built $1" podman build --isolation chroot --label "instructions=$label" --file "$CONTAINERS/Containerfile" --tag "$1" "$context"
+  rm -rf "$context" && mkdir "$context"
+  [ $# = 1 ] || cp -R "${@:2}" "$context/"
+  echo "$instructions" >"$context/Containerfile"
+  progress "built $1" podman build --isolation chroot --label "instructions=$label" --tag "$1" "$context"
 }

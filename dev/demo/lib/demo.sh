@@ -5,9 +5,13 @@ DEMO=$STATE/demo
 DEMO_PORT=0
 HAS_NETWORKS=
 CLUSTER_PID=
+# The kubeconfig context of demo --context; empty on the embedded cluster.
+CONTEXT=
+MANIFESTS=$ROOT/dev/demo/manifests
+DEMO_TIMEOUT=
 
 demo() {
-  local story=
+  local story= context= registry= confirmed=
   while [ $# -gt 0 ]; do
     case "$1" in
       --script)
@@ -20,11 +24,24 @@ demo() {
         shift
         ;;
       --real-api) CLUSTER_COMMAND=real ;;
-      *) usage_error "demo: unknown option '$1'; write --script [STORY], --port PORT or --real-api" ;;
+      --context | --registry)
+        [ $# -gt 1 ] && [ -n "$2" ] && [ "${2#-}" = "$2" ] || usage_error "demo: $1 needs the name of a ${1#--}"
+        if [ "$1" = --context ]; then context=$2; else registry=$2; fi
+        shift
+        ;;
+      --yes) confirmed=yes ;;
+      *) usage_error "demo: unknown option '$1'; write --script [STORY], --port PORT, --real-api or --context NAME" ;;
     esac
     shift
   done
   check_port demo "$DEMO_PORT"
+  if [ -n "$context" ]; then
+    [ "$DEMO_PORT $CLUSTER_COMMAND" = "0 up" ] || usage_error "demo: --port and --real-api start a cluster; leave them out with --context"
+    [[ "$registry" =~ ^([a-zA-Z0-9.-]+(:[0-9]+)?/[a-z0-9._/-]+)?$ ]] \
+      || usage_error "demo: --registry '$registry' is not a registry with a path; use the form registry.example.com/redtier"
+  else
+    [ -z "$registry$confirmed" ] || usage_error "demo: --registry and --yes need --context NAME"
+  fi
   if [ "$CLUSTER_COMMAND" = real ]; then
     [ "$DEMO_PORT" = 0 ] || usage_error "demo: --port does not go with --real-api, whose port is any free one"
     check_assets "demo --real-api"
@@ -34,6 +51,10 @@ demo() {
   fi
   [ -z "$story" ] || [ -f "$ROOT/dev/demo/stories/$story" ] \
     || usage_error "demo: no story '$story'; there are: $(cd "$ROOT/dev/demo/stories" && echo *)"
+  if [ -n "$context" ]; then
+    demo_on_context "$context" "$story" "$registry" "$confirmed"
+    return
+  fi
 
   local started=$SECONDS
   mkdir -p "$STATE"
@@ -70,16 +91,22 @@ demo() {
       ;;
   esac
   if [ -n "$story" ]; then
-    # shellcheck source=dev/demo/lib/story.sh
-    . "$ROOT/dev/demo/lib/story.sh"
-    # shellcheck source=dev/demo/stories/tour
-    . "$ROOT/dev/demo/stories/$story"
-    say ""
-    say "Story '$story': $STEPS_DONE steps, all true. In all $((SECONDS - started)) s."
+    perform_story "$story" "$started"
   else
     show_what_to_try
     wait "$CLUSTER_PID" || die "the embedded cluster stopped; its log: $STATE/cluster.log"
   fi
+}
+
+# perform_story STORY STARTED
+perform_story() {
+  local story=$1 started=$2
+  # shellcheck source=dev/demo/lib/story.sh
+  . "$ROOT/dev/demo/lib/story.sh"
+  # shellcheck source=dev/demo/stories/tour
+  . "$ROOT/dev/demo/stories/$story"
+  say ""
+  say "Story '$story': $STEPS_DONE steps, all true. In all $((SECONDS - started)) s."
 }
 
 build() {
@@ -150,22 +177,22 @@ pod_networks() {
 # One: a second one would wait for the first to fail, and a laptop has other things to do.
 install_operator() {
   progress "chart redtier installed" \
-    helm install redtier "$ROOT/helm/redtier" --set replicas=1 --namespace redtier-system --create-namespace --wait --timeout 120s
+    helm install redtier "$ROOT/helm/redtier" --set replicas=1 --namespace redtier-system --create-namespace --wait --timeout "${DEMO_TIMEOUT:-120s}" "$@"
 }
 
 deploy() {
-  local manifests=$ROOT/dev/demo/manifests
+  local manifests=$MANIFESTS
   kubectl apply -f "$manifests/00-namespace.yaml" >/dev/null
   kubectl apply -f "$manifests/rediscluster.yaml" -f "$manifests/postgres.yaml" -f "$manifests/pgbouncer.yaml" >/dev/null
-  progress "RedisCluster shop is Ready" kubectl -n shop wait --for=condition=Ready rediscluster/shop --timeout=120s
+  progress "RedisCluster shop is Ready" kubectl -n shop wait --for=condition=Ready rediscluster/shop --timeout="${DEMO_TIMEOUT:-120s}"
   # The policies before the pods: one that starts without a document gets it when its kubelet refreshes the volume,
   # which takes a minute.
-  sed -s '$a ---' "$manifests/catalog.yaml" "$manifests/mailer.yaml" | sed 's/^  replicas: .*/  replicas: 0/' | kubectl apply -f - >/dev/null
+  cat "$manifests/catalog.yaml" - "$manifests/mailer.yaml" <<<--- | sed 's/^  replicas: .*/  replicas: 0/' | kubectl apply -f - >/dev/null
   kubectl apply -f "$manifests/catalog-policies.yaml" -f "$manifests/products-policies.yaml" -f "$manifests/community-policies.yaml" \
     -f "$manifests/money-policies.yaml" -f "$manifests/rates.yaml" >/dev/null
   progress "policies accepted" kubectl -n shop wait --for=condition=Accepted cachepolicies,ratelimitpolicies --all --timeout=60s
   kubectl apply -f "$manifests/catalog.yaml" -f "$manifests/mailer.yaml" >/dev/null
-  progress "sample app is up (2 replicas)" kubectl -n shop rollout status deployment/catalog --timeout=180s
+  progress "sample app is up (2 replicas)" kubectl -n shop rollout status deployment/catalog --timeout="${DEMO_TIMEOUT:-180s}"
   APP=http://$(kubectl -n shop get service catalog -o jsonpath='{.spec.clusterIP}:{.spec.ports[0].port}')
   export APP
   progress "both instances run the policies" instances_have_policies

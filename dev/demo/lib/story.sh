@@ -2,6 +2,7 @@
 # Sourced by demo.sh; the first untrue step ends the run with a non-zero status.
 # A story with the line "# needs: cluster" gets the embedded Kubernetes alone, one with "# needs: images" what it can start operator and
 # sample app from, one with "# needs: operator" an operator without sample app, and with "valkey" at its end Valkey 8 where it can be had.
+# A story with the line "# any cluster" also runs with --context; see demo-context.sh.
 
 STEPS_DONE=0
 
@@ -33,7 +34,12 @@ expect_like() {
   seen "$1: $(printf '%s' "$2" | tr '\n' ' ')"
 }
 
-now_ms() { date +%s%3N; }
+if [[ "$(date +%3N)" == [0-9][0-9][0-9] ]]; then
+  now_ms() { date +%s%3N; }
+else
+  # The date of macOS has no milliseconds.
+  now_ms() { perl -MTime::HiRes=time -e 'printf "%d\n", time * 1000'; }
+fi
 
 # did WHAT COMMAND...: what has to succeed; sets OUT, its output, and says how long it took
 did() {

@@ -95,6 +95,10 @@ ensure_cluster_tools() {
 
 ensure_tools() {
   ensure_cluster_tools
+  ensure_kubectl_and_helm
+}
+
+ensure_kubectl_and_helm() {
   mkdir -p "$TOOLS"
   PATH=$TOOLS:$PATH
   export PATH
@@ -212,4 +216,12 @@ unpack_packages() {
   fi
   rm -rf "$work"
   return "$status"
+}
+
+# reject_installed_redtier COMMAND REMEDY: for commands that delete Redtier's CRDs when they finish.
+reject_installed_redtier() {
+  local crds
+  crds=$(kubectl get customresourcedefinitions --output name --request-timeout 20s) || die "$1: the cluster's CRDs cannot be listed; the reason is above."
+  ! grep -q '\.redtier\.io$' <<<"$crds" \
+    || die "$1: the cluster already has Redtier's CRDs. This command deletes them at the end, and every RedisCluster with them; $2"
 }

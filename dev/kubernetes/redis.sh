@@ -1,0 +1,136 @@
+# shellcheck shell=bash
+# Steps of the end-to-end cases that create RedisClusters and use them. Sourced by suite.sh.
+# Clients run in the pod "client", so a case needs nothing but a kubeconfig.
+
+# field OBJECT JSONPATH
+field() { k get "$1" --output "jsonpath={$2}"; }
+# condition OBJECT TYPE FIELD
+condition() { field "$1" ".status.conditions[?(@.type==\"$2\")].$3"; }
+
+# apply_redis NAME SPEC_LINE...
+apply_redis() {
+  k apply -f - >/dev/null <<YAML
+apiVersion: redtier.io/v1alpha1
+kind: RedisCluster
+metadata: {name: $1}
+spec:
+  version: "8.0"
+  memory: {maxMemory: 32Mi, policy: noeviction}
+$(printf '  %s\n' "${@:2}")
+YAML
+}
+
+is_healthy() { [ "$(field "rdc/$1" .status.phase)" = Ready ]; }
+
+await_healthy() {
+  until_true 420 is_healthy "$1" || untrue "RedisCluster $1 is not healthy: $(field "rdc/$1" .status.conditions)"
+  seen "RedisCluster $1 is healthy ($TOOK_MS ms)"
+}
+
+primaries() { field "rdc/$1" '.status.nodes[?(@.role=="Primary")].pod'; }
+
+# Changes when a Redis pod of the RedisCluster is replaced or restarted.
+redis_processes() {
+  k get pods --selector "redtier.io/cluster=$1,redtier.io/component=redis" \
+    --output 'jsonpath={range .items[*]}{.metadata.uid}/{.status.containerStatuses[0].restartCount} {end}'
+}
+
+# crash_redis NAME POD: makes Redis exit without saving, and without the switchover that precedes the deletion of a pod.
+crash_redis() {
+  k exec client -- env "REDISCLI_AUTH=$(field "secret/$1-auth" .data.password | base64 -d)" \
+    redis-cli -h "$(field "pod/$2" .status.podIP)" SHUTDOWN NOSAVE NOW
+}
+
+# start_client [NODE]
+start_client() {
+  k apply -f - >/dev/null <<YAML
+apiVersion: v1
+kind: Pod
+metadata: {name: client}
+spec:
+  nodeName: "${1:-}"
+  automountServiceAccountToken: false
+  terminationGracePeriodSeconds: 1
+  securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+  containers:
+    - name: client
+      image: docker.io/library/redis:8.0
+      command: [sleep, infinity]
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+YAML
+  k wait --for=condition=Ready pod/client --timeout 3m >/dev/null
+}
+
+binding() { k get secret "$1-binding" --output json | jq -r --arg key "$2" '.data[$key] // "" | @base64d'; }
+
+# connect NAME: writes the program /tmp/NAME in the client pod, a redis-cli with what the binding Secret holds now.
+connect() {
+  local ca tls=
+  ca=$(binding "$1" ca.crt)
+  [ -z "$ca" ] || tls="--tls --cacert /tmp/$1.crt"
+  k exec -i client -- sh -e <<SCRIPT
+echo '$ca' >/tmp/$1.crt
+echo '#!/bin/sh
+exec redis-cli -c --no-auth-warning $tls -u "$(binding "$1" uri)" "\$@"' >/tmp/$1
+chmod +x /tmp/$1
+SCRIPT
+  until_true 30 answers "$1" || untrue "RedisCluster $1 does not answer through its Service: $(redis "$1" <<<PING 2>&1)"
+  seen "the Service $1 answers ($TOOK_MS ms)"
+}
+
+# redis NAME <COMMANDS
+redis() { k exec -i client -- timeout 60 "/tmp/$1"; }
+answers() { [ "$(redis "$1" <<<PING)" = PONG ]; }
+
+# write_keys NAME COUNT
+write_keys() { expect "keys written to $1" "$(seq "$2" | sed 's/.*/SET key-& value-&/' | redis "$1" | grep -cx OK)" "$2"; }
+has_keys() { [ "$(seq "$2" | sed 's/^/GET key-/' | redis "$1" | grep '^value-')" = "$(seq -f value-%g "$2")" ]; }
+
+# expect_keys NAME COUNT: the Service may need a moment to follow a failover.
+expect_keys() {
+  until_true 30 has_keys "$@" || untrue "$1 lacks some of its $2 keys; key-1 is: $(redis "$1" <<<'GET key-1' 2>&1)"
+  seen "$1 has all $2 keys"
+}
+
+# start_writer NAME: writes a new key several times a second, each time on a new connection, and records those acknowledged.
+start_writer() {
+  # shellcheck disable=SC2016
+  k exec client -- sh -c 'rm -f /tmp/stop; i=0; until [ -e /tmp/stop ]; do
+    i=$((i + 1)); if [ "$(timeout 3 "$0" SET "write-$i" "$i" 2>&1)" = OK ]; then echo "$i"; else echo failed; fi; sleep 0.2
+  done' "/tmp/$1" >"$SUITE/writes" &
+  WRITER=$!
+  until_true 30 last_write_succeeded || untrue "the writer cannot write to $1"
+}
+
+last_write_succeeded() { tail -n 1 "$SUITE/writes" | grep -q '^[0-9]'; }
+
+# stop_writer NAME: expects that writes succeed again, and that no acknowledged write is lost.
+stop_writer() {
+  local acknowledged
+  until_true 30 last_write_succeeded || untrue "writes to $1 still fail"
+  k exec client -- touch /tmp/stop
+  wait "$WRITER"
+  acknowledged=$(grep -cv failed "$SUITE/writes")
+  seen "writes that failed: $(grep -c failed "$SUITE/writes")"
+  expect "acknowledged writes that $1 has" "$(sed -n 's/^[0-9]/EXISTS write-&/p' "$SUITE/writes" | redis "$1" | grep -cx 1)" "$acknowledged"
+}
+
+create_backup_volume() {
+  k apply -f - >/dev/null <<'YAML'
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: backups, labels: {redtier.io/use: allowed}}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+YAML
+}
+
+# back_up NAME BACKUP
+back_up() {
+  k apply -f - >/dev/null <<YAML
+apiVersion: redtier.io/v1alpha1
+kind: RedisBackup
+metadata: {name: $2}
+spec: {clusterRef: {name: $1}}
+YAML
+  did "RedisBackup $2 is verified" k wait --for=condition=Verified "rbak/$2" --timeout 5m
+}

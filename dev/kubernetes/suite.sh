@@ -1,0 +1,116 @@
+# shellcheck shell=bash
+# ./redtier test --kubernetes: runs the cases of dev/kubernetes/cases on the real cluster or on kind.
+# Sourced; expects ROOT, STATE, the files of dev/demo/lib, cluster.sh and images.sh.
+
+CASES=$ROOT/dev/kubernetes/cases
+SUITE=$STATE/kubernetes-tests
+KIND_CLUSTER=redtier-tests
+
+# test_on_kubernetes [--kind] [CASE...]
+test_on_kubernetes() {
+  local provider=real name names failed=() begin=$SECONDS
+  if [ "${1:-}" = --kind ]; then provider=kind && shift; fi
+  mapfile -t names < <(ls "$CASES")
+  for name in "$@"; do
+    [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
+  done
+  [ $# = 0 ] || names=("$@")
+  for name in demo/lib/story.sh kubernetes/{releases,audit,operator,redis,app}.sh; do
+    # shellcheck source=/dev/null
+    . "$ROOT/dev/$name"
+  done
+  [ "$provider" = kind ] || check_real_cluster_needs
+  ensure_kubectl_and_helm
+  ensure_programs jq:jq
+  exec 9>"$STATE/kubernetes-tests.lock"
+  flock -n 9 || die "test --kubernetes is already running from this checkout; wait until it has finished."
+  rm -rf "$SUITE" && mkdir -p "$SUITE"
+  export KUBECACHEDIR=$SUITE/cache HELM_CACHE_HOME=$SUITE/helm HELM_CONFIG_HOME=$SUITE/helm HELM_DATA_HOME=$SUITE/helm
+  "use_${provider}_cluster"
+  for name in "${names[@]}"; do
+    [[ "$name" != upgrade-from-* ]] || "load_release_into_$provider" "${name#upgrade-from-}"
+  done
+  start_audit
+
+  for name in "${names[@]}"; do
+    # In the background, because a condition would disable set -e inside the case.
+    run_case "$name" &
+    wait $! || { failed+=("$name") && save_diagnostics "$name"; }
+    clean_up_case "$name"
+  done
+  say ""
+  check_audit_log || failed+=("audit log")
+  remove_redtier
+  [ ${#failed[@]} = 0 ] || die "failed: ${failed[*]}. Logs, Events and objects are in $SUITE."
+  say "All ${#names[@]} cases passed in $((SECONDS - begin)) s."
+}
+
+# Uses the real cluster if it is up, and leaves it up. Otherwise starts it for this run.
+use_real_cluster() {
+  export KUBECONFIG=$REAL/kubeconfig
+  if real_cluster_is_up; then
+    reject_installed_redtier "test --kubernetes" "start with an empty cluster: ./redtier cluster down --real"
+    prepare_node_images
+    progress "loaded the images" load_into_real_cluster "${NODE_IMAGES[@]}"
+  else
+    real_cluster_up 0
+    trap remove_real_cluster_and_exit EXIT
+  fi
+  AUDIT_COMMAND=(cat "$REAL/logs/audit.log")
+}
+
+load_release_into_real() {
+  prepare_release "$1" podman "$NODE_BASE"
+  progress "loaded the images of version $1" load_into_real_cluster "${RELEASE_IMAGES[@]}"
+}
+
+use_kind_cluster() {
+  command -v kind >/dev/null || die "test --kubernetes --kind needs kind and docker on PATH; install them, or leave out --kind."
+  export KUBECONFIG=$SUITE/kubeconfig KIND_CLUSTER_NAME=$KIND_CLUSTER
+  # The paths in kind.yaml are relative to the working directory.
+  cd "$ROOT" || return
+  progress "created the kind cluster $KIND_CLUSTER" kind create cluster --config dev/kubernetes/kind.yaml --wait 5m
+  trap 'stop_jobs; kind delete cluster' EXIT
+  "$ROOT/redtier" images --tool docker --load kind
+  AUDIT_COMMAND=(docker exec "$KIND_CLUSTER-control-plane" cat /var/log/kubernetes/audit.log)
+}
+
+load_release_into_kind() {
+  prepare_release "$1" docker "$IMAGE_BASE"
+  progress "loaded the images of version $1" kind load docker-image "${RELEASE_IMAGES[@]}"
+}
+
+# A case runs in a namespace of its own name, which enforces the Pod Security level restricted.
+run_case() {
+  local begin=$SECONDS
+  NAMESPACE=${1//./-}
+  printf '\n== %s\n' "$1"
+  create_restricted_namespace "$NAMESPACE"
+  # shellcheck source=/dev/null
+  . "$CASES/$1"
+  say "== $1 passed ($((SECONDS - begin)) s)"
+}
+
+audit_log() { "${AUDIT_COMMAND[@]}"; }
+
+k() { kubectl --namespace "$NAMESPACE" "$@"; }
+
+create_restricted_namespace() {
+  kubectl apply -f - >/dev/null <<<"{\"apiVersion\": \"v1\", \"kind\": \"Namespace\",
+    \"metadata\": {\"name\": \"$1\", \"labels\": {\"pod-security.kubernetes.io/enforce\": \"restricted\"}}}"
+}
+
+save_diagnostics() {
+  local namespaces=${1//./-},redtier-system
+  say "== $1 FAILED"
+  mkdir -p "$SUITE/$1"
+  kubectl cluster-info dump --namespaces "$namespaces" --output-directory "$SUITE/$1" --output yaml >/dev/null 2>&1 || :
+  in_system kubectl logs --selector app.kubernetes.io/component=operator --previous --tail 200 --prefix --ignore-errors \
+    >"$SUITE/$1/restarted-operators.log" 2>&1 || :
+  kubectl get rdc,rbak,cpol,rlim --all-namespaces --output yaml >"$SUITE/$1/redtier.yaml" 2>&1 || :
+}
+
+clean_up_case() {
+  kubectl get nodes --output name | xargs kubectl uncordon >/dev/null
+  kubectl delete namespace "${1//./-}" --ignore-not-found --timeout 5m >/dev/null
+}
