@@ -19,6 +19,8 @@ jobs:
         with: {distribution: temurin, java-version: "17", cache: maven}
       # The embedded Kubernetes gives each container a user namespace, which Ubuntu keeps from programs that it does not know.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # The tests unpack some programs from Debian packages.
+      - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring
       - run: .ci/run
 
   story:
@@ -32,26 +34,24 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: ./redtier demo --script install
 
-  install:
-    name: install on kind
+  kubernetes:
+    name: end-to-end tests on kind
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
+        # The upgrade tests build earlier releases from their commits.
+        with: {fetch-depth: 0}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: "17", cache: maven}
       - uses: helm/kind-action@v1
-        with: {cluster_name: kind}
-      - run: ./redtier images --load kind
-      - run: helm install redtier helm/redtier --namespace redtier-system --create-namespace --wait --timeout 5m
-      - run: helm test redtier --namespace redtier-system
-      - name: A RedisCluster gets ready
-        run: |
-          kubectl create namespace shop
-          kubectl apply -f crds/examples/shop.yaml
-          kubectl wait --for=condition=Ready rediscluster/shop --namespace shop --timeout=10m
+        with: {install_only: true, version: v0.32.0}
+      - run: ./redtier test --kubernetes --kind
       - if: failure()
-        run: |
-          kubectl get pods,events --all-namespaces
-          kubectl describe rediscluster --all-namespaces
-          kubectl logs deployment/redtier-operator --namespace redtier-system --tail=200
+        uses: actions/upload-artifact@v4
+        with:
+          name: kubernetes-tests
+          include-hidden-files: true
+          path: |
+            .redtier/kubernetes-tests
+            !.redtier/kubernetes-tests/kubeconfig
