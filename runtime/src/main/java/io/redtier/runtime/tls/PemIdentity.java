@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -25,25 +26,32 @@ import javax.net.ssl.KeyManagerFactory;
 record PemIdentity(Collection<? extends Certificate> chain, PrivateKey key) {
 
     private static final Pattern KEY =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----(.*?)-----END PRIVATE KEY-----", Pattern.DOTALL);
+            Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([^-]*)-----END \\1PRIVATE KEY-----");
+
+    private static final Pattern CURVE =
+            Pattern.compile("-----BEGIN EC PARAMETERS-----[^-]*-----END EC PARAMETERS-----\\s*");
 
     /** Reads both from one text. */
     static PemIdentity read(String pem) throws GeneralSecurityException {
         Matcher key = KEY.matcher(pem);
         if (!key.find()) {
-            throw new GeneralSecurityException("tls.key holds no private key (-----BEGIN PRIVATE KEY-----)");
+            throw new GeneralSecurityException(
+                    "tls.key holds no private key (-----BEGIN PRIVATE KEY-----); use an unencrypted key in PKCS#8, PKCS#1 or SEC 1");
         }
-        byte[] encoded = Base64.getMimeDecoder().decode(key.group(1));
-        String certificates = key.replaceAll("");
+        byte[] encoded = Base64.getMimeDecoder().decode(key.group(2));
+        boolean isPkcs8 = key.group(1).isEmpty();
+        String certificates = CURVE.matcher(key.replaceAll("")).replaceAll("");
         Collection<? extends Certificate> chain = CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.UTF_8)));
         if (chain.isEmpty()) {
             throw new GeneralSecurityException("tls.crt holds no certificate");
         }
         // The same algorithm as the public key's, which the certificate tells.
-        String algorithm = chain.iterator().next().getPublicKey().getAlgorithm();
+        PublicKey publicKey = chain.iterator().next().getPublicKey();
         return new PemIdentity(
-                chain, KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded)));
+                chain,
+                KeyFactory.getInstance(publicKey.getAlgorithm())
+                        .generatePrivate(new PKCS8EncodedKeySpec(isPkcs8 ? encoded : Pkcs8.wrap(encoded, publicKey))));
     }
 
     KeyManager[] keyManagers() throws GeneralSecurityException, IOException {
