@@ -1,16 +1,23 @@
 # Snapshots of backups, as the image's program "restore" or "backup" gives them; sourced after common.sh, POSIX sh.
 
+# Sets $options and $password for one call. A rotation may replace the password while this script waits.
+prepare_store_call() {
+  find_options "$STORE" 6379
+  read_line "$auth/password"
+  password=$line
+}
+
 # ask_store SHARD COMMAND...: what it answers about a shard, by its number.
 ask_store() {
   shard=$1
   shift
-  find_options "$STORE" 6379
+  prepare_store_call
   REDISCLI_AUTH=$password timeout 10 redis-cli $options --no-auth-warning -h "$STORE" -n "$shard" "$@" 2>/dev/null || true
 }
 
 # fetch_snapshot SHARD FILE: whether all of it is there now. The last byte comes only if the checksum was right.
 fetch_snapshot() {
-  find_options "$STORE" 6379
+  prepare_store_call
   if REDISCLI_AUTH=$password redis-cli $options --no-auth-warning -h "$STORE" -n "$1" --rdb "$2.part" >"$run/transfer" 2>&1; then
     mv "$2.part" "$2"
   else

@@ -12,9 +12,26 @@ mkdir -p "$run"
 
 ask() { redis-cli -s "$socket" "$@" 2>/dev/null || true; }
 
+# report WORD...: tells the other container the result for $shard. Exits if that fails, so that the restart shows in the status.
+report() {
+  for attempt in $(seq 30); do
+    [ "$(ask_store "$shard" "$@")" != OK ] || return 0
+    sleep 1
+  done
+  log "the result for shard $shard could not be reported in $attempt attempts: $*"
+  exit 1
+}
+
 shard=0
 while [ "$shard" -lt "$SHARDS" ]; do
-  until fetch_snapshot "$shard" "$data/dump.rdb"; do sleep 1; done
+  # The other container limits these attempts: it fails the pod when they lead nowhere.
+  logged=
+  until fetch_snapshot "$shard" "$data/dump.rdb"; do
+    problem=$(tail -n 1 "$run/transfer")
+    [ "$problem" = "$logged" ] || log "waiting for shard $shard: $problem"
+    logged=$problem
+    sleep 1
+  done
   {
     module_lines
     printf '%s\n' "${REDIS_DIRECTIVES:-}" # such as the number of databases
@@ -24,7 +41,7 @@ while [ "$shard" -lt "$SHARDS" ]; do
   server=$!
   until [ "$(ask PING)" = PONG ]; do
     if ! kill -0 "$server" 2>/dev/null; then
-      ask_store "$shard" FAILED "shard $shard can't be loaded: $(grep -v '^$' "$run/verify.log" | tail -n 1)" >/dev/null
+      report FAILED "shard $shard can't be loaded: $(grep -v '^$' "$run/verify.log" | tail -n 1)"
       while sleep 1; do :; done
     fi
     sleep 0.2
@@ -34,7 +51,7 @@ while [ "$shard" -lt "$SHARDS" ]; do
   ask SHUTDOWN NOSAVE
   wait "$server" || true
   rm -f "$data/dump.rdb"
-  ask_store "$shard" LOADED "$keys" >/dev/null
+  report LOADED "$keys"
   shard=$((shard + 1))
 done
 # The pod ends when the backup is written down; a sidecar that ended before would begin anew.

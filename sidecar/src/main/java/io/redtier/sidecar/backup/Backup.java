@@ -135,6 +135,9 @@ public final class Backup {
         summary.put(
                 "usedMemory",
                 manifest.shards().stream().mapToLong(Shard::usedMemory).max().orElse(0));
+        summary.put(
+                "totalMemory",
+                manifest.shards().stream().mapToLong(Shard::usedMemory).sum());
         summary.put("readableBy", manifest.readableBy());
         summary.put("takenAt", manifest.takenAt());
         return summary;

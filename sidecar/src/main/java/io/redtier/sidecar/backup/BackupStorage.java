@@ -3,6 +3,7 @@ package io.redtier.sidecar.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Instant;
 
 /** Where backups are kept. Thread-safe. */
 interface BackupStorage {
@@ -20,4 +21,7 @@ interface BackupStorage {
 
     /** Deletes a folder with all that is in it; one that is not there is no mistake. */
     void delete(String folder) throws IOException;
+
+    /** Aborts the unfinished uploads below a directory that started before a given time. A failure is only logged. */
+    default void abortUploads(String directory, Instant startedBefore) {}
 }

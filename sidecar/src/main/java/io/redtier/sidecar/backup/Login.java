@@ -15,19 +15,22 @@ import javax.net.ssl.SSLServerSocket;
 /**
  * How the nodes of one RedisCluster know each other, from the files that their pods have, too.
  *
- * @param password of the default user; empty where there is none
+ * @param passwordFile holds the password of the default user; missing where there is none
  * @param host the name in the certificates of the nodes; empty where they speak without TLS
  * @param certificates the folder with {@code tls.crt}, {@code tls.key} and {@code ca.crt}
  */
-record Login(Optional<String> password, Optional<String> host, Path certificates) {
+record Login(Path passwordFile, Optional<String> host, Path certificates) {
 
     /** @param files the folder of the files, {@code /etc/redtier} in pods */
-    static Login in(Path files, Optional<String> host) throws IOException {
-        Path password = files.resolve("auth/password");
-        return new Login(
-                Files.exists(password) ? Optional.of(Files.readString(password).strip()) : Optional.empty(),
-                host,
-                files.resolve("tls"));
+    static Login in(Path files, Optional<String> host) {
+        return new Login(files.resolve("auth/password"), host, files.resolve("tls"));
+    }
+
+    /** Reads the password. A rotation may replace the file at any time, so the result must not be kept. */
+    Optional<String> password() throws IOException {
+        return Files.exists(passwordFile)
+                ? Optional.of(Files.readString(passwordFile).strip())
+                : Optional.empty();
     }
 
     /** Opens a connection to a node. */
@@ -62,10 +65,5 @@ record Login(Optional<String> password, Optional<String> host, Path certificates
         } catch (IOException e) {
             throw new UncheckedIOException("the certificate of the nodes can't be read: " + e.getMessage(), e);
         }
-    }
-
-    @Override
-    public String toString() {
-        return "Login"; // never the password
     }
 }

@@ -7,6 +7,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -31,45 +32,48 @@ final class NewBackup {
 
     private static final int SLOTS = 16_384;
 
+    private static final Duration VERIFIER_PATIENCE = Duration.ofMinutes(5);
+
+    /** Longer than the longest backup window, so that no running backup is affected. */
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(8);
+
     private final BackupConfig config;
     private final BackupStorage storage;
     private final Login login;
     private final String listenHost;
     private final AtomicInteger stored = new AtomicInteger();
     private final LongAdder bytes = new LongAdder();
-    private final List<CompletableFuture<Long>> loaded;
+    private final Verification verification;
 
     NewBackup(BackupConfig config, BackupStorage storage, Login login, String listenHost) {
         this.config = config;
         this.storage = storage;
         this.login = login;
         this.listenHost = listenHost;
-        this.loaded = config.sources().stream()
-                .map(source -> new CompletableFuture<Long>())
-                .toList();
+        this.verification = new Verification(config.sources().size(), VERIFIER_PATIENCE);
     }
 
     /** Returns with what was stored and loaded, and else leaves nothing behind. */
     Manifest make() throws IOException {
-        SnapshotServer.Listener listener = new SnapshotServer.Listener() {
-            @Override
-            public void loaded(int shard, long keys) {
-                loaded.get(shard).complete(keys);
-            }
-
-            @Override
-            public void failed(String message) {
-                loaded.forEach(shard -> shard.completeExceptionally(new IOException(message)));
-            }
-        };
         try (SnapshotServer server =
-                new SnapshotServer(storage, config.path(), login, listenHost, listener, this::progress)) {
+                new SnapshotServer(storage, config.path(), login, listenHost, verification, this::progress)) {
             Optional<Manifest> earlier = Manifest.find(storage, config.path());
             if (earlier.isPresent()) {
                 LOG.info("an earlier pod has made this backup, and ended before it could say so");
                 return earlier.get();
             }
+            abortAbandonedUploads();
             return makeOrNothing(server);
+        }
+    }
+
+    /** A pod that is killed cannot abort its uploads: cleans up after earlier attempts, and after earlier backups. */
+    private void abortAbandonedUploads() {
+        storage.abortUploads(config.path(), Instant.MAX);
+        int parent = config.path().lastIndexOf('/');
+        if (parent > 0) {
+            storage.abortUploads(
+                    config.path().substring(0, parent), Instant.now().minus(ABANDONED_AFTER));
         }
     }
 
@@ -96,8 +100,7 @@ final class NewBackup {
         LOG.info("stored {} snapshots; they are loaded now", snapshots.size());
         server.offer(snapshots.stream().map(Stored::shard).toList());
         List<Shard> shards = IntStream.range(0, snapshots.size())
-                .mapToObj(shard ->
-                        snapshots.get(shard).shard().withKeys(loaded.get(shard).join()))
+                .mapToObj(shard -> snapshots.get(shard).shard().withKeys(verification.awaitKeys(shard)))
                 .toList();
         Manifest manifest = new Manifest(
                 Manifest.FORMAT,
@@ -113,9 +116,9 @@ final class NewBackup {
 
     /** How far this is, for the operator: JSON with numbers of shards, and with the bytes of snapshots so far. */
     private String progress() {
-        long counted = loaded.stream().filter(CompletableFuture::isDone).count();
-        return "{\"shards\":" + loaded.size() + ",\"stored\":" + stored + ",\"bytes\":" + bytes + ",\"loaded\":"
-                + counted + "}";
+
+        return "{\"shards\":" + config.sources().size() + ",\"stored\":" + stored + ",\"bytes\":" + bytes
+                + ",\"loaded\":" + verification.loadedShards() + "}";
     }
 
     /** Else a volume that was full once would stay full. */

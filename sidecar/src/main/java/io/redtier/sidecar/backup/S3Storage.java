@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -18,6 +21,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -28,6 +32,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * cloud that this runs in. Thread-safe.
  */
 final class S3Storage implements BackupStorage {
+    private static final Logger LOG = LoggerFactory.getLogger(S3Storage.class);
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
@@ -102,6 +107,26 @@ final class S3Storage implements BackupStorage {
             }
         } catch (SdkException e) {
             throw explained(e);
+        }
+    }
+
+    @Override
+    public void abortUploads(String directory, Instant startedBefore) {
+        try {
+            for (MultipartUpload upload : client.listMultipartUploadsPaginator(
+                            request -> request.bucket(bucket).prefix(prefix + directory + "/"))
+                    .uploads()) {
+                if (upload.initiated() != null && upload.initiated().isBefore(startedBefore)) {
+                    client.abortMultipartUpload(
+                            request -> request.bucket(bucket).key(upload.key()).uploadId(upload.uploadId()));
+                }
+            }
+        } catch (SdkException e) {
+            LOG.warn(
+                    "unfinished uploads in {} were not removed; allow s3:ListBucketMultipartUploads and"
+                            + " s3:AbortMultipartUpload, or add a lifecycle rule to the bucket: {}",
+                    directory,
+                    e.getMessage());
         }
     }
 

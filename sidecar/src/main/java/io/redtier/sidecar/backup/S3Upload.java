@@ -10,10 +10,11 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Uploads a file whose size nobody knows yet, in parts: a part is sent when it is full. Nothing is stored unless {@link #complete}
- * is called. Not thread-safe.
+ * is called. Every request carries Content-MD5, which buckets with Object Lock require. Not thread-safe.
  */
 final class S3Upload extends OutputStream {
     private static final Logger LOG = LoggerFactory.getLogger(S3Upload.class);
@@ -41,9 +42,14 @@ final class S3Upload extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        part.write(bytes, offset, length);
-        if (part.size() >= PART) {
-            send();
+        // Cloudflare R2 requires that all parts but the last have the same size.
+        for (int written = 0; written < length; ) {
+            int count = Math.min(length - written, PART - part.size());
+            part.write(bytes, offset + written, count);
+            written += count;
+            if (part.size() == PART) {
+                send();
+            }
         }
     }
 
@@ -54,10 +60,14 @@ final class S3Upload extends OutputStream {
                     .uploadId();
         }
         int number = parts.size() + 1;
+        byte[] content = part.toByteArray();
         String tag = client.uploadPart(
-                        request ->
-                                request.bucket(bucket).key(key).uploadId(upload).partNumber(number),
-                        RequestBody.fromBytes(part.toByteArray()))
+                        request -> request.bucket(bucket)
+                                .key(key)
+                                .uploadId(upload)
+                                .partNumber(number)
+                                .contentMD5(Md5Utils.md5AsBase64(content)),
+                        RequestBody.fromBytes(content))
                 .eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         part = new ByteArrayOutputStream();
@@ -66,7 +76,10 @@ final class S3Upload extends OutputStream {
     /** Makes the file appear. */
     void complete() {
         if (upload == null) {
-            client.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromBytes(part.toByteArray()));
+            byte[] content = part.toByteArray();
+            client.putObject(
+                    request -> request.bucket(bucket).key(key).contentMD5(Md5Utils.md5AsBase64(content)),
+                    RequestBody.fromBytes(content));
         } else {
             if (part.size() > 0) {
                 send();
@@ -85,7 +98,7 @@ final class S3Upload extends OutputStream {
                 client.abortMultipartUpload(
                         request -> request.bucket(bucket).key(key).uploadId(upload));
             } catch (SdkException e) {
-                // The storage does so itself after a time, and why the upload failed is what counts.
+                // A later backup tries again, and why the upload failed is what counts.
                 LOG.warn("parts of {} stay: {}", key, e.getMessage());
             }
         }

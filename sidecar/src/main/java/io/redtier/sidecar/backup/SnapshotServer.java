@@ -39,6 +39,9 @@ final class SnapshotServer implements AutoCloseable {
 
     /** Is told what clients found. */
     interface Listener {
+        /** A client has started to download a snapshot. */
+        default void requested(int shard) {}
+
         /** A client has loaded a snapshot and counted its keys. */
         void loaded(int shard, long keys);
 
@@ -105,7 +108,7 @@ final class SnapshotServer implements AutoCloseable {
 
     /** What one client has said so far. */
     private final class Session {
-        private boolean known = login.password().isEmpty();
+        private boolean known;
         private int shard;
 
         /** {@return whether the client may go on} */
@@ -118,7 +121,7 @@ final class SnapshotServer implements AutoCloseable {
             if (command.equals("PROGRESS")) {
                 return say(out, "+" + progress.get());
             }
-            if (!known) {
+            if (!known && login.password().isPresent()) {
                 return say(out, "-NOAUTH Authentication required.");
             }
             List<Shard> offered = shards;
@@ -130,6 +133,7 @@ final class SnapshotServer implements AutoCloseable {
             }
             switch (command) {
                 case "SYNC" -> {
+                    listener.requested(shard);
                     say(out, "$" + offered.get(shard).bytes());
                     send(offered.get(shard), out);
                     return false;
@@ -155,10 +159,13 @@ final class SnapshotServer implements AutoCloseable {
             } catch (DamagedException e) {
                 listener.failed(path + "/" + stored.file() + " " + e.getMessage() + "; restore another backup");
                 throw e;
+            } catch (StorageException e) {
+                listener.failed(e.getMessage());
+                throw e;
             }
         }
 
-        private boolean isPassword(String word) {
+        private boolean isPassword(String word) throws IOException {
             return MessageDigest.isEqual(
                     word.getBytes(StandardCharsets.UTF_8),
                     login.password().orElse("").getBytes(StandardCharsets.UTF_8));

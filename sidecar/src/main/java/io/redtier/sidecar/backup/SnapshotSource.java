@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,8 @@ final class SnapshotSource implements AutoCloseable {
     private static final int LONGEST_LINE = 1 << 16;
     private static final Pattern MEMORY = Pattern.compile("used_memory:(\\d+)");
 
+    private static final Pattern VALKEY_VERSION = Pattern.compile("valkey_version:([0-9.]+)");
+
     private final Socket socket;
     private final InputStream in;
     private final OutputStream out;
@@ -41,8 +44,9 @@ final class SnapshotSource implements AutoCloseable {
     static SnapshotSource open(String host, int port, Login login) throws IOException {
         SnapshotSource source = new SnapshotSource(login.connect(host, port));
         try {
-            if (login.password().isPresent()) {
-                source.ask("AUTH", login.password().get());
+            Optional<String> password = login.password();
+            if (password.isPresent()) {
+                source.ask("AUTH", password.get());
             }
             return source;
         } catch (IOException e) {
@@ -53,10 +57,13 @@ final class SnapshotSource implements AutoCloseable {
 
     /** {@return the memory that the node takes for its data, in bytes} */
     long usedMemory() throws IOException {
-        String size = ask("INFO", "memory");
-        byte[] info = in.readNBytes(Integer.parseInt(size.substring(1)) + 2);
-        Matcher memory = MEMORY.matcher(new String(info, StandardCharsets.UTF_8));
+        Matcher memory = MEMORY.matcher(info("memory"));
         return memory.find() ? Long.parseLong(memory.group(1)) : 0;
+    }
+
+    private String info(String section) throws IOException {
+        String size = ask("INFO", section);
+        return new String(in.readNBytes(Integer.parseInt(size.substring(1)) + 2), StandardCharsets.UTF_8);
     }
 
     /**
@@ -92,6 +99,11 @@ final class SnapshotSource implements AutoCloseable {
 
     /** Has the node write a snapshot of its data as it is now. It sends no more than that, so this is the last call. */
     void copyTo(OutputStream to) throws IOException {
+        Matcher valkey = VALKEY_VERSION.matcher(info("server"));
+        if (valkey.find()) {
+            // Otherwise Valkey 9 writes the format of 7.2, and aborts at the first hash field with a TTL.
+            send("REPLCONF", "version", valkey.group(1));
+        }
         send("REPLCONF", "capa", "eof");
         send("REPLCONF", "rdb-only", "1");
         String head = ask("SYNC");

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -191,6 +193,27 @@ class BackupIT {
         assertThat(Backup.run("backup", environment)).isEqualTo(1);
         assertThat(lastWords()).startsWith("cache-1: ").contains("Connection refused");
         assertThat(directory.resolve("volume/shop/cache/one/backup.json")).doesNotExist();
+    }
+
+    @Test
+    void theSnapshotServerFollowsAPasswordRotation() throws IOException {
+        Path password = Files.createDirectories(directory.resolve("auth")).resolve("password");
+        Files.writeString(password, "before");
+        try (SnapshotServer server = new SnapshotServer(
+                new FolderStorage(directory),
+                "shop/cache/one",
+                Login.in(directory, Optional.empty()),
+                "127.0.1.7",
+                new Verification(1, PATIENCE),
+                () -> "{}")) {
+            server.offer(List.of());
+            Files.writeString(password, "after");
+
+            try (Jedis client = new Jedis("127.0.1.7", 6379)) {
+                assertThatThrownBy(() -> client.auth("before")).hasMessageStartingWith("WRONGPASS");
+                assertThat(client.auth("after")).isEqualTo("OK");
+            }
+        }
     }
 
     private static Destination folder(Path path) {

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** An S3 server of this machine, with one bucket, in a process of its own. To be closed. */
 final class S3Server implements AutoCloseable {
@@ -63,15 +65,19 @@ final class S3Server implements AutoCloseable {
                 .redirectOutput(directory.resolve("s3proxy.log").toFile())
                 .start();
         await("the S3 server listens").atMost(Duration.ofSeconds(60)).until(this::listens);
-        try (S3Client client = S3Client.builder()
+        try (S3Client client = client().build()) {
+            client.createBucket(request -> request.bucket(BUCKET));
+        }
+    }
+
+    S3ClientBuilder client() {
+        return S3Client.builder()
                 .endpointOverride(URI.create(endpoint()))
                 .forcePathStyle(true)
                 .region(Region.US_EAST_1)
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY, SECRET)))
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .build()) {
-            client.createBucket(request -> request.bucket(BUCKET));
-        }
+                .httpClientBuilder(UrlConnectionHttpClient.builder());
     }
 
     private static void keytool(Path keys, String what) throws IOException {

@@ -15,9 +15,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +27,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /** A bucket behind a certificate of its own authority, and logins that the cloud gives to a pod. */
 class S3StorageIT {
@@ -108,6 +117,66 @@ class S3StorageIT {
             assertThat(asked).anyMatch(path -> path.endsWith(ROLE));
         } finally {
             metadata.stop(0);
+        }
+    }
+
+    @Test
+    void partsHaveEqualSizesAndEveryUploadHasAChecksum() throws IOException {
+        List<SdkHttpRequest> puts = new CopyOnWriteArrayList<>();
+        ExecutionInterceptor recorder = new ExecutionInterceptor() {
+            @Override
+            public void beforeTransmission(Context.BeforeTransmission context, ExecutionAttributes attributes) {
+                if (context.httpRequest().method() == SdkHttpMethod.PUT) {
+                    puts.add(context.httpRequest());
+                }
+            }
+        };
+        byte[] content = new byte[(32 << 20) + 1234];
+        new Random(1).nextBytes(content);
+        try (S3Client client = server.client()
+                        .overrideConfiguration(config -> config.addExecutionInterceptor(recorder))
+                        .build();
+                S3Upload large = new S3Upload(client, S3Server.BUCKET, "parts/large");
+                S3Upload small = new S3Upload(client, S3Server.BUCKET, "parts/small")) {
+            for (int offset = 0; offset < content.length; offset += 999_983) {
+                large.write(content, offset, Math.min(999_983, content.length - offset));
+            }
+            large.complete();
+            small.write(1);
+            small.complete();
+
+            assertThat(puts)
+                    .extracting(put -> put.firstMatchingHeader("x-amz-decoded-content-length")
+                            .or(() -> put.firstMatchingHeader("Content-Length"))
+                            .orElseThrow())
+                    .containsExactly("16777216", "16777216", "1234", "1");
+            assertThat(puts)
+                    .allMatch(put -> put.firstMatchingHeader("Content-MD5").isPresent());
+            byte[] stored = client.getObject(get -> get.bucket(S3Server.BUCKET).key("parts/large"))
+                    .readAllBytes();
+            assertThat(Arrays.mismatch(stored, content)).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void abortsOnlyTheOldUploadsOfOneDirectory() throws IOException {
+        try (S3Client client = server.client().build()) {
+            for (String key : List.of("of/tests/shop/cache/killed/shard-0", "of/tests/shop/cache-2/running/shard-0")) {
+                client.createMultipartUpload(
+                        upload -> upload.bucket(S3Server.BUCKET).key(key));
+            }
+            S3Storage storage = S3Storage.of(server.destination(S3Server.BUCKET));
+
+            storage.abortUploads("shop/cache", Instant.now().minus(1, ChronoUnit.HOURS));
+            assertThat(client.listMultipartUploads(list -> list.bucket(S3Server.BUCKET))
+                            .uploads())
+                    .hasSize(2);
+
+            storage.abortUploads("shop/cache", Instant.MAX);
+            assertThat(client.listMultipartUploads(list -> list.bucket(S3Server.BUCKET))
+                            .uploads())
+                    .extracting(MultipartUpload::key)
+                    .containsExactly("of/tests/shop/cache-2/running/shard-0");
         }
     }
 
