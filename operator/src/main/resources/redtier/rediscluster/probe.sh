@@ -5,7 +5,8 @@
 #         slow disk or a machine without processor time end, and who is killed for them may lose all that it holds.
 #  ready: it serves its role now. A primary has loaded its data; a replica is in sync with its primary and not far behind
 #         it. In mode Cluster a primary owns slots, and the node sees most of the others. A sentinel knows who the primary is.
-#         One that has as many clients as it may have stays what it was: it serves these.
+#         One that has as many clients as it may have stays what it was: it serves these. An edited password reaches Redis and
+#         the mounted file at different times: the probe then asks as the default user, and if that fails too, nothing changes.
 set -eu
 # Runs every few seconds in every pod, and costs what the programs cost that it starts: asks with one, reads with none, and
 # does not ask again so soon after Redis said that it serves.
@@ -33,6 +34,7 @@ if [ "$2" = sentinel ]; then port=26379 directory=$run; else port=6379 directory
 # Whether Redis has reacted, by what redis-cli has said: it closes the connection of one client too many.
 is_sign_of_life() {
   case $1 in
+    *"SSL_connect failed"*) ;; # Redis took part in a handshake; a restart repairs no certificate
     "" | "Could not connect"*) return 1 ;;
   esac
 }
@@ -64,9 +66,10 @@ if [ "$1" = live ]; then
   exit 1
 fi
 
-# Redis reads a renewed certificate when it is told to.
+# Redis reads a renewed certificate when it is told to. The one that it still presents may have expired, and this is the pod's own
+# address, so it is not verified.
 if [ "$2" = redis ] && [ "$tls/tls.crt" -nt "$run/certificate" ]; then
-  answer=$(admin CONFIG SET tls-cert-file "$tls/tls.crt" tls-key-file "$tls/tls.key" tls-ca-cert-file "$tls/ca.crt")
+  answer=$(admin --insecure CONFIG SET tls-cert-file "$tls/tls.crt" tls-key-file "$tls/tls.key" tls-ca-cert-file "$tls/ca.crt")
   [ "$answer" != OK ] || : >"$run/certificate"
 fi
 
@@ -80,7 +83,7 @@ serves() {
 # unready ANSWER WHY
 unready() {
   case $1 in
-    *"max number of clients"*) [ ! -e "$served" ] || exit 0 ;;
+    *"max number of clients"* | *WRONGPASS*) [ ! -e "$served" ] || exit 0 ;;
     "") ;; # silence says nothing of what it was
     *) [ ! -e "$served" ] || rm -f "$served" ;;
   esac
@@ -91,17 +94,32 @@ unready() {
 if [ "$2" = sentinel ]; then
   [ -z "$(named_by "$POD_IP")" ] || serves
   answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
+  case $answer in
+    *WRONGPASS*)
+      users=/nonexistent # see reply
+      [ -z "$(named_by "$POD_IP")" ] || serves
+      answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
+      ;;
+  esac
   unready "$answer" "names no primary: $(echo "$answer" | head -n 1)"
 fi
 
-state=$(
+ask_state() {
   reply probe "$POD_IP" "$port" <<'QUESTIONS' 2>&1
 PING
 INFO replication
 CLUSTER INFO
 CLUSTER NODES
 QUESTIONS
-)
+}
+
+state=$(ask_state)
+case $state in
+  *WRONGPASS*)
+    users=/nonexistent # see reply
+    state=$(ask_state)
+    ;;
+esac
 case $state in
   *PONG*) ;;
   *)
