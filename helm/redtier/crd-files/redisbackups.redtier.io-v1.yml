@@ -169,6 +169,18 @@ spec:
                         required:
                         - name
                         type: object
+                      serviceAccountName:
+                        description: 'ServiceAccount of the backup and restore pods,
+                          for example one with a cloud role for this bucket. It needs
+                          the label redtier.io/use=allowed. Default: the ServiceAccount
+                          default.'
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: use the name of a ServiceAccount in this namespace,
+                            such as redis-backup
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     required:
                     - bucket
                     type: object
@@ -307,6 +319,18 @@ spec:
                         required:
                         - name
                         type: object
+                      serviceAccountName:
+                        description: 'ServiceAccount of the backup and restore pods,
+                          for example one with a cloud role for this bucket. It needs
+                          the label redtier.io/use=allowed. Default: the ServiceAccount
+                          default.'
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: use the name of a ServiceAccount in this namespace,
+                            such as redis-backup
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     required:
                     - bucket
                     type: object

@@ -517,6 +517,18 @@ spec:
                             required:
                             - name
                             type: object
+                          serviceAccountName:
+                            description: 'ServiceAccount of the backup and restore
+                              pods, for example one with a cloud role for this bucket.
+                              It needs the label redtier.io/use=allowed. Default:
+                              the ServiceAccount default.'
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: use the name of a ServiceAccount in this namespace,
+                                such as redis-backup
+                              rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         required:
                         - bucket
                         type: object
@@ -551,16 +563,18 @@ spec:
                     type: object
                   schedule:
                     default: 0 3 * * *
-                    description: 'When to begin, as cron writes it: minute, hour,
-                      day of the month, month, day of the week; 0 3 * * * is every
-                      night at 3. Default: 0 3 * * *.'
+                    description: 'When to begin, in the syntax of a CronJob: minute,
+                      hour, day of the month, month, day of the week; 0 3 * * * is
+                      every night at 3. Default: 0 3 * * *.'
                     maxLength: 128
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
                     - message: 'write five fields: minute, hour, day of the month,
-                        month, day of the week, such as 0 3 * * *'
-                      rule: self.matches('^[^[:space:]]+( [^[:space:]]+){4}$')
+                        month, day of the week, such as 0 3 * * *; or a macro such
+                        as @daily'
+                      rule: self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly))
+                        *$')
                   suspend:
                     default: false
                     description: 'Whether no backups are made by schedule now. Default:
@@ -908,16 +922,18 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                   start:
-                    description: 'When it opens, as cron writes it: minute, hour,
-                      day of the month, month, day of the week; 0 5 * * 0 is every
-                      Sunday at 5.'
+                    description: 'When it opens, in the syntax of a CronJob: minute,
+                      hour, day of the month, month, day of the week; 0 5 * * 0 is
+                      every Sunday at 5.'
                     maxLength: 128
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
                     - message: 'write five fields: minute, hour, day of the month,
-                        month, day of the week, such as 0 5 * * 0'
-                      rule: self.matches('^[^[:space:]]+( [^[:space:]]+){4}$')
+                        month, day of the week, such as 0 5 * * 0; or a macro such
+                        as @daily'
+                      rule: self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly))
+                        *$')
                   timeZone:
                     default: UTC
                     description: 'Time zone of start, such as Asia/Seoul. Default:
@@ -1450,6 +1466,18 @@ spec:
                             required:
                             - name
                             type: object
+                          serviceAccountName:
+                            description: 'ServiceAccount of the backup and restore
+                              pods, for example one with a cloud role for this bucket.
+                              It needs the label redtier.io/use=allowed. Default:
+                              the ServiceAccount default.'
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: use the name of a ServiceAccount in this namespace,
+                                such as redis-backup
+                              rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         required:
                         - bucket
                         type: object
@@ -1626,6 +1654,12 @@ spec:
                     description: 'Asks cert-manager for the certificates. Default:
                       the operator makes them.'
                     properties:
+                      commonName:
+                        description: 'Common name of the certificate, for issuers
+                          that require one, such as Vault and Venafi. Default: none.'
+                        maxLength: 64
+                        minLength: 1
+                        type: string
                       issuerRef:
                         description: Who signs the certificates.
                         properties:
@@ -1655,6 +1689,16 @@ spec:
                         required:
                         - name
                         type: object
+                      keyType:
+                        description: 'Algorithm and size of the private key, for issuers
+                          that allow only some. Default: ECDSA-256.'
+                        enum:
+                        - ECDSA-256
+                        - ECDSA-384
+                        - RSA-2048
+                        - RSA-3072
+                        - RSA-4096
+                        type: string
                     required:
                     - issuerRef
                     type: object
@@ -1810,6 +1854,21 @@ spec:
                     description: How many shards there are to be; missing where spec.shards
                       says that.
                     type: integer
+                type: object
+              backupSchedule:
+                description: The backup schedule that is in effect; absent while it
+                  is suspended or invalid.
+                properties:
+                  schedule:
+                    description: The value of spec.backup.schedule that is in effect.
+                    type: string
+                  since:
+                    description: When the schedule was set, changed or resumed. No
+                      backup is overdue for an earlier time.
+                    type: string
+                  timeZone:
+                    description: The value of spec.backup.timeZone that is in effect.
+                    type: string
                 type: object
               binding:
                 description: The Secret with everything that a client needs to connect.
@@ -2017,12 +2076,21 @@ spec:
                   completedAt:
                     description: When all of it was loaded; missing until then.
                     type: string
+                  exceedsMemory:
+                    description: True if the backup is larger than the memory of the
+                      nodes, so that Redis evicts some of its keys.
+                    type: boolean
                   keys:
                     description: Number of keys in the backup.
                     type: integer
                   path:
                     description: Folder of the backup.
                     type: string
+                  pendingShards:
+                    description: The number of shards that the data is still to be
+                      spread over as the last step of the restore, which does not
+                      wait for the maintenance window. Absent when that step is done.
+                    type: integer
                   shards:
                     description: Number of its shards, with which the RedisCluster
                       begins.

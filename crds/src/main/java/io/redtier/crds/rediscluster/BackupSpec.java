@@ -21,12 +21,14 @@ public class BackupSpec {
     private BackupDestination destination;
 
     @JsonPropertyDescription(
-            "When to begin, as cron writes it: minute, hour, day of the month, month, day of the week; 0 3 * * * is every night at"
+            "When to begin, in the syntax of a CronJob: minute, hour, day of the month, month, day of the week; 0 3 * * * is every night at"
                     + " 3. Default: 0 3 * * *.")
     @Size(min = 1, max = 128)
     @ValidationRule(
-            value = "self.matches('^[^[:space:]]+( [^[:space:]]+){4}$')",
-            message = "write five fields: minute, hour, day of the month, month, day of the week, such as 0 3 * * *")
+            value =
+                    "self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly)) *$')",
+            message = "write five fields: minute, hour, day of the month, month, day of the week, such as 0 3 * * *;"
+                    + " or a macro such as @daily")
     @Default("0 3 * * *")
     private String schedule;
 

@@ -3,6 +3,7 @@ package io.redtier.crds.rediscluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
 import lombok.Data;
 
 /** Certificates from cert-manager. */
@@ -13,4 +14,13 @@ public class CertManagerSpec {
     @JsonPropertyDescription("Who signs the certificates.")
     @Required
     private IssuerRef issuerRef;
+
+    @JsonPropertyDescription(
+            "Common name of the certificate, for issuers that require one, such as Vault and Venafi. Default: none.")
+    @Size(min = 1, max = 64)
+    private String commonName;
+
+    @JsonPropertyDescription(
+            "Algorithm and size of the private key, for issuers that allow only some. Default: ECDSA-256.")
+    private CertificateKeyType keyType;
 }

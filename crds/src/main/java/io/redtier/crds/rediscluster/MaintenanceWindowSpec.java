@@ -16,13 +16,15 @@ import lombok.Data;
 public class MaintenanceWindowSpec {
 
     @JsonPropertyDescription(
-            "When it opens, as cron writes it: minute, hour, day of the month, month, day of the week; 0 5 * * 0 is every Sunday at"
+            "When it opens, in the syntax of a CronJob: minute, hour, day of the month, month, day of the week; 0 5 * * 0 is every Sunday at"
                     + " 5.")
     @Required
     @Size(min = 1, max = 128)
     @ValidationRule(
-            value = "self.matches('^[^[:space:]]+( [^[:space:]]+){4}$')",
-            message = "write five fields: minute, hour, day of the month, month, day of the week, such as 0 5 * * 0")
+            value =
+                    "self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly)) *$')",
+            message = "write five fields: minute, hour, day of the month, month, day of the week, such as 0 5 * * 0;"
+                    + " or a macro such as @daily")
     private String start;
 
     @JsonPropertyDescription("How long it stays open. What is under way then ends at its next safe step. Default: 2h.")

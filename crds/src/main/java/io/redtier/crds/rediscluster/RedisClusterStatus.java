@@ -85,6 +85,9 @@ public class RedisClusterStatus {
     @JsonPropertyDescription("The last backup that could be restored.")
     private LastBackupStatus lastBackup;
 
+    @JsonPropertyDescription("The backup schedule that is in effect; absent while it is suspended or invalid.")
+    private BackupScheduleStatus backupSchedule;
+
     @JsonPropertyDescription("The backup that this RedisCluster began with, where spec.restoreFrom names one.")
     private RestoredStatus restored;
 

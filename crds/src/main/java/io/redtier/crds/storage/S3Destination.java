@@ -53,6 +53,15 @@ public class S3Destination {
     private SecretRef secretRef;
 
     @JsonPropertyDescription(
+            "ServiceAccount of the backup and restore pods, for example one with a cloud role for this bucket. It"
+                    + " needs the label redtier.io/use=allowed. Default: the ServiceAccount default.")
+    @Size(min = 1, max = 253)
+    @ValidationRule(
+            value = "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')",
+            message = "use the name of a ServiceAccount in this namespace, such as redis-backup")
+    private String serviceAccountName;
+
+    @JsonPropertyDescription(
             "Secret with the authority of the storage's certificate as ca.crt. Default: those that browsers trust.")
     private SecretRef caSecretRef;
 }
