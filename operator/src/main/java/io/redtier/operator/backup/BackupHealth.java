@@ -6,6 +6,7 @@ import static io.redtier.operator.status.StatusCondition.isUnknown;
 
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.rediscluster.BackupScheduleStatus;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.schedule.CronSchedule;
@@ -14,6 +15,7 @@ import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,8 @@ final class BackupHealth {
 
     static final String OVERDUE = "Overdue";
 
+    static final String INVALID = "ScheduleInvalid";
+    private static final String SUSPENDED = "Suspended";
     private static final String NOT_DUE = "NotDueYet";
 
     private BackupHealth() {}
@@ -41,7 +45,7 @@ final class BackupHealth {
         Optional<RedisBackup> good = lastGood(all);
         String last = good.map(BackupHealth::describe).orElse("there is none");
         if (Boolean.TRUE.equals(spec.getSuspend())) {
-            return isUnknown(TYPE, "Suspended", "spec.backup.suspend is set, so none are made; the last one: " + last);
+            return isUnknown(TYPE, SUSPENDED, "spec.backup.suspend is set, so none are made; the last one: " + last);
         }
         Duration window = Durations.parse(spec.getWindow());
         // The last one whose time is over.
@@ -65,15 +69,38 @@ final class BackupHealth {
                         + lastFailure(all).map(why -> ". What failed: " + why).orElse(""));
     }
 
-    /** When backups were first asked for; long ago where one was due already. */
+    /** Returns the schedule that is in effect, for the status; empty while it is suspended. */
+    static Optional<BackupScheduleStatus> inEffect(RedisCluster cluster, Instant now) {
+        BackupSpec spec = cluster.getSpec().getBackup();
+        if (Boolean.TRUE.equals(spec.getSuspend())) {
+            return Optional.empty();
+        }
+        BackupScheduleStatus status = new BackupScheduleStatus();
+        status.setSchedule(spec.getSchedule());
+        status.setTimeZone(spec.getTimeZone());
+        status.setSince(since(cluster, now).truncatedTo(ChronoUnit.SECONDS).toString());
+        return Optional.of(status);
+    }
+
+    /** Returns when the present schedule took effect. */
     private static Instant since(RedisCluster cluster, Instant now) {
         if (cluster.getStatus() == null) {
             return now;
         }
+        BackupSpec spec = cluster.getSpec().getBackup();
+        BackupScheduleStatus recorded = cluster.getStatus().getBackupSchedule();
+        if (recorded != null) {
+            boolean same = spec.getSchedule().equals(recorded.getSchedule())
+                    && spec.getTimeZone().equals(recorded.getTimeZone());
+            return same ? Instant.parse(recorded.getSince()) : now;
+        }
+        // Nothing is recorded while no schedule is in effect, nor by versions before 0.3.
         return Conditions.find(cluster.getStatus().getConditions(), TYPE)
-                .map(before -> before.getReason().equals(NOT_DUE)
-                        ? Instant.parse(before.getLastTransitionTime())
-                        : Instant.EPOCH)
+                .map(before -> switch (before.getReason()) {
+                    case NOT_DUE -> Instant.parse(before.getLastTransitionTime());
+                    case SUSPENDED, INVALID -> now;
+                    default -> Instant.parse(cluster.getMetadata().getCreationTimestamp());
+                })
                 .orElse(now);
     }
 

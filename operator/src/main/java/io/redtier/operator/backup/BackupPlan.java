@@ -3,6 +3,7 @@ package io.redtier.operator.backup;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.redtier.crds.SecretRef;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.BackupSpec;
@@ -119,6 +120,9 @@ final class BackupPlan {
                     .toList()) {
                 allowed(Secret.class, secret.getName(), namespace, objects);
             }
+            if (destination.getS3().getServiceAccountName() != null) {
+                allowed(ServiceAccount.class, destination.getS3().getServiceAccountName(), namespace, objects);
+            }
         }
     }
 
@@ -175,7 +179,7 @@ final class BackupPlan {
     }
 
     /** A key that moves from one shard to another between two snapshots would be in none. */
-    private static boolean isWhole(RedisCluster cluster) {
+    static boolean isWhole(RedisCluster cluster) {
         return cluster.getSpec().getMode() != Mode.Cluster
                 || cluster.getStatus() != null
                         && Objects.equals(cluster.getStatus().getSlotsAssigned(), Protocol.CLUSTER_HASHSLOTS)

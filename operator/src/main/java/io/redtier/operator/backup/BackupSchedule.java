@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.backup.BackedUpCluster;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupSpec;
+import io.redtier.crds.rediscluster.BackupScheduleStatus;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.LastBackupStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -34,7 +35,7 @@ public final class BackupSchedule {
 
     /** The reasons of that condition for which a person has to do something. */
     public static final List<String> PROBLEMS =
-            List.of(BackupHealth.OVERDUE, "ScheduleInvalid", "DefinitionMissing", "NotAllowed");
+            List.of(BackupHealth.OVERDUE, BackupHealth.INVALID, "DefinitionMissing", "NotAllowed");
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
 
@@ -47,9 +48,10 @@ public final class BackupSchedule {
      * What the status of a RedisCluster says.
      *
      * @param last null where there is none
+     * @param schedule null while no schedule is in effect
      */
-    public record Report(Optional<StatusCondition> condition, LastBackupStatus last) {
-        private static final Report NONE = new Report(Optional.empty(), null);
+    public record Report(Optional<StatusCondition> condition, LastBackupStatus last, BackupScheduleStatus schedule) {
+        private static final Report NONE = new Report(Optional.empty(), null, null);
     }
 
     public BackupSchedule(Clock clock) {
@@ -81,9 +83,10 @@ public final class BackupSchedule {
             createDue(cluster, schedule, all, client, now);
             return new Report(
                     Optional.of(BackupHealth.condition(cluster, schedule, all, now)),
-                    BackupHealth.lastGood(all).map(BackupSchedule::last).orElse(null));
+                    BackupHealth.lastGood(all).map(BackupSchedule::last).orElse(null),
+                    BackupHealth.inEffect(cluster, now).orElse(null));
         } catch (IllegalArgumentException e) {
-            return failed("ScheduleInvalid", e.getMessage());
+            return failed(BackupHealth.INVALID, e.getMessage());
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return failed(
@@ -98,7 +101,7 @@ public final class BackupSchedule {
     }
 
     private static Report failed(String reason, String message) {
-        return new Report(Optional.of(isFalse(BackupHealth.TYPE, reason, message)), null);
+        return new Report(Optional.of(isFalse(BackupHealth.TYPE, reason, message)), null, null);
     }
 
     static List<RedisBackup> of(RedisCluster cluster, KubernetesClient client) {

@@ -12,14 +12,23 @@ import java.util.Optional;
  * What a backup holds, by the last words of the container that has stored or read it. Immutable.
  *
  * @param usedMemory what the largest shard takes in the memory of a node, in bytes
+ * @param totalMemory the same for all shards together; estimated where a sidecar before 0.3 does not report it
  * @param readableBy the oldest server that can load it
  * @param deleted folders of earlier backups that are gone
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record BackupSummary(
-        Mode mode, int shards, long keys, long storedBytes, long usedMemory, String readableBy, List<String> deleted) {
+        Mode mode,
+        int shards,
+        long keys,
+        long storedBytes,
+        long usedMemory,
+        long totalMemory,
+        String readableBy,
+        List<String> deleted) {
 
     public BackupSummary {
+        totalMemory = totalMemory == 0 ? usedMemory * shards : totalMemory;
         deleted = deleted == null ? List.of() : List.copyOf(deleted);
     }
 

@@ -60,6 +60,16 @@ public final class PodWords {
                 .findFirst();
     }
 
+    /** Returns whether the container has exited with an error in the latest pod. */
+    boolean hasFailed(String container) {
+        return containers(container).stream()
+                .findFirst()
+                .map(ContainerStatus::getState)
+                .map(ContainerState::getTerminated)
+                .filter(end -> !Integer.valueOf(0).equals(end.getExitCode()))
+                .isPresent();
+    }
+
     /** What keeps the latest pod from running, such as a missing image; empty where nothing does. */
     public Optional<String> obstacle() {
         return latest().flatMap(pod -> containers(pod)

@@ -182,6 +182,8 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
             client.resource(new JobBuilder(BackupJob.desired(backup, cluster, redis, order, settings))
                             .editMetadata()
                             .addToAnnotations(BEGINNING, Serialization.asJson(status))
+                            .addToAnnotations(
+                                    JobAssumptions.ANNOTATION, Serialization.asJson(JobAssumptions.of(order, cluster)))
                             .endMetadata()
                             .build())
                     .serverSideApply();
@@ -233,6 +235,14 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         if (summary.isPresent()) {
             deleteReplaced(backup, summary.get().deleted());
             return succeeded(before, backup, summary.get());
+        }
+        Optional<String> change = OutdatedJobs.delete(backup, job, pods, client, clock.instant());
+        if (change.isPresent()) {
+            return with(
+                    null,
+                    backup,
+                    BackupPhase.Pending,
+                    isFalse(JobProgress.VERIFIED, "Replanning", "the backup starts again because " + change.get()));
         }
         JobProgress progress = JobProgress.of(
                 job,

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.AutoscalingStatus;
+import io.redtier.crds.rediscluster.BackupScheduleStatus;
 import io.redtier.crds.rediscluster.LastBackupStatus;
 import io.redtier.crds.rediscluster.PlannedStep;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -113,6 +114,7 @@ public class StatusReport {
         status.setTls(more.tls());
         status.getEndpoints().setExternal(more.external());
         status.setLastBackup(more.lastBackup());
+        status.setBackupSchedule(more.backupSchedule());
         status.setRestored(more.restored());
         status.setAutoscaling(more.autoscaling());
         status.setUpdate(more.update());
@@ -201,6 +203,7 @@ public class StatusReport {
             Optional<PlannedStep> move,
             String external,
             LastBackupStatus lastBackup,
+            BackupScheduleStatus backupSchedule,
             RestoredStatus restored,
             AutoscalingStatus autoscaling,
             UpdateStatus update,
@@ -244,6 +247,7 @@ public class StatusReport {
                     null,
                     null,
                     null,
+                    null,
                     null);
         }
 
@@ -262,6 +266,7 @@ public class StatusReport {
                     move,
                     external,
                     backups.last(),
+                    backups.schedule(),
                     restoration.status(),
                     autoscaling,
                     update,
@@ -283,6 +288,7 @@ public class StatusReport {
                     move,
                     external,
                     lastBackup,
+                    backupSchedule,
                     restored,
                     scaled.status(),
                     updated.status(),

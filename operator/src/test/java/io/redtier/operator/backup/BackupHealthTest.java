@@ -2,6 +2,7 @@ package io.redtier.operator.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.schedule.CronSchedule;
@@ -10,6 +11,8 @@ import io.redtier.operator.status.StatusCondition.Truth;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupHealthTest {
 
@@ -38,6 +41,24 @@ class BackupHealthTest {
                 + " lastTransitionTime: '2026-12-20T12:00:00Z'}]";
         assertThat(conditionOf(since, "2026-12-21T04:00:00Z")).isEqualTo("NotDueYet");
         assertThat(conditionOf(since, "2026-12-21T05:30:00Z")).isEqualTo("Overdue");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "conditions: [{type: BackupHealthy, status: 'False', reason: ScheduleInvalid}]",
+                "conditions: [{type: BackupHealthy, status: Unknown, reason: Suspended, lastTransitionTime: '2026-12-02T00:00:00Z'}]",
+                "backupSchedule: {schedule: '@monthly', timeZone: UTC, since: '2026-12-01T00:00:00Z'}"
+            })
+    void aCorrectedResumedOrChangedScheduleIsNotOverdueForEarlierTimes(String status) {
+        assertThat(conditionOf(status, "2026-12-20T12:00:00Z")).isEqualTo("NotDueYet");
+
+        String recorded = "backupSchedule: "
+                + Serialization.asJson(
+                        BackupHealth.inEffect(Backups.cluster(SPEC, status), Instant.parse("2026-12-20T12:00:00Z"))
+                                .orElseThrow());
+        assertThat(conditionOf(recorded, "2026-12-21T04:00:00Z")).isEqualTo("NotDueYet");
+        assertThat(conditionOf(recorded, "2026-12-21T05:30:00Z")).isEqualTo("Overdue");
     }
 
     private static String conditionOf(String status, String now) {

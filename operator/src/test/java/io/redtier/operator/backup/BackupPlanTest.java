@@ -71,6 +71,16 @@ class BackupPlanTest {
     }
 
     @Test
+    void aServiceAccountNeedsTheOptInLabel() {
+        assertObstacle(
+                Backups.cluster(
+                        "mode: Sentinel, backup: {destination: {s3: {bucket: b, serviceAccountName: s3}}}", SENTINEL),
+                (type, name) -> object(Map.of()),
+                "ServiceAccountNotAllowed",
+                "kubectl label serviceaccount s3 -n shop redtier.io/use=allowed");
+    }
+
+    @Test
     void whatCantBeDoneIsSaidWithItsRemedy() {
         assertObstacle(
                 Backups.cluster("mode: Sentinel", SENTINEL),

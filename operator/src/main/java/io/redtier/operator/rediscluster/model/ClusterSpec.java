@@ -110,6 +110,13 @@ public final class ClusterSpec {
         return tls != null && !Boolean.FALSE.equals(tls.getEnabled());
     }
 
+    /** Returns whether the nodes use TLS now, which differs from the spec while a change is pending. */
+    public static boolean servesTls(RedisCluster cluster) {
+        return cluster.getStatus() == null || cluster.getStatus().getTls() == null
+                ? wantsTls(cluster)
+                : Boolean.TRUE.equals(cluster.getStatus().getTls().getEnabled());
+    }
+
     /** What clients are to show of themselves; None without TLS. */
     public static ClientCertificates clientCertificates(RedisCluster cluster) {
         return wantsTls(cluster) && cluster.getSpec().getTls().getClientCertificates() != null

@@ -4,6 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -12,12 +15,14 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
 import io.redtier.operator.webhook.InjectionSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -37,6 +42,11 @@ public final class BackupJob {
     private static final int RETRIES = 6;
     /** Longer than operators are away. */
     private static final int KEPT_SECONDS = (int) TimeUnit.DAYS.toSeconds(2);
+
+    private static final String DISK = "ephemeral-storage";
+
+    /** For logs, in bytes. */
+    private static final long DISK_MARGIN = 64 << 20;
 
     private BackupJob() {}
 
@@ -84,7 +94,9 @@ public final class BackupJob {
                 .withNewMetadata()
                 .withLabels(labels)
                 .endMetadata()
-                .withNewSpecLike(tool.pod(verify(tool.redis(), order.sources().size()), store(tool, cluster, order)))
+                .withNewSpecLike(tool.pod(
+                        verify(tool.redis(), order.sources().size(), NodeMemoryLimit.recentPeak(cluster)),
+                        store(tool, cluster, order)))
                 .withRestartPolicy("Never")
                 .endSpec()
                 .endTemplate()
@@ -120,7 +132,17 @@ public final class BackupJob {
         return tool.container(CONTAINER, configuration);
     }
 
-    private static Container verify(Container redis, int shards) {
+    /** Returns the resources of a data pod with disk space for one snapshot, which is rarely larger than its data in memory. */
+    static ResourceRequirements withRoomFor(long bytes, ResourceRequirements redis) {
+        Quantity room = new Quantity((bytes + bytes / 4 + DISK_MARGIN) / (1 << 20) + "Mi");
+        ResourceRequirements base = redis == null ? new ResourceRequirements() : redis;
+        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(base).addToRequests(DISK, room);
+        Quantity limit = base.getLimits() == null ? null : base.getLimits().get(DISK);
+        return (limit != null && limit.compareTo(room) < 0 ? resources.addToLimits(DISK, room) : resources).build();
+    }
+
+    /** @param dataBytes of the largest shard; empty if that is unknown */
+    private static Container verify(Container redis, int shards, Optional<Long> dataBytes) {
         // Figures of the container called redis are not to be had here.
         List<EnvVar> environment = new ArrayList<>(redis.getEnv().stream()
                 .filter(variable -> variable.getValueFrom() == null
@@ -137,6 +159,9 @@ public final class BackupJob {
                 .withRestartPolicy("Always") // a sidecar, which ends with the other one
                 .withCommand(PodSpecs.script("verify-backup.sh"))
                 .withEnv(environment)
+                .withResources(dataBytes
+                        .map(bytes -> withRoomFor(bytes, redis.getResources()))
+                        .orElse(redis.getResources()))
                 .withPorts()
                 .withLifecycle(null)
                 .withReadinessProbe(null)

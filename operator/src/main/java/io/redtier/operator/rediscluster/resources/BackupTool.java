@@ -74,6 +74,8 @@ final class BackupTool {
         volumes.addAll(storageVolumes());
         return new PodSpecBuilder(PodSpecs.pod(cluster))
                 .withSecurityContext(dataPod.getSecurityContext())
+                .withServiceAccountName(
+                        s3().map(S3Destination::getServiceAccountName).orElse(null))
                 .withImagePullSecrets(Stream.concat(
                                 Stream.ofNullable(dataPod.getImagePullSecrets()).flatMap(List::stream),
                                 settings.imagePullSecrets().orElse(List.of()).stream()
@@ -142,7 +144,7 @@ final class BackupTool {
     }
 
     private boolean hasTls() {
-        return ClusterSpec.wantsTls(cluster)
+        return ClusterSpec.servesTls(cluster)
                 && redis().getVolumeMounts().stream()
                         .anyMatch(mount -> mount.getMountPath().equals(TlsDirectives.DIRECTORY));
     }

@@ -1,0 +1,63 @@
+package io.redtier.operator.backup;
+
+import io.redtier.crds.rediscluster.EvictionPolicy;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
+import java.util.Optional;
+
+/** Decides whether the nodes of a new RedisCluster can hold a backup. Pure. */
+public final class RestoreCapacity {
+
+    /** Reason of the condition Restored. */
+    public static final String TOO_LARGE = "TooLarge";
+
+    /** The recorded memory includes buffers of clients and replicas, which are not restored. */
+    private static final double MARGIN = 1.1;
+
+    private RestoreCapacity() {}
+
+    /** Returns why the backup must not be loaded, with the remedy; empty if it may. */
+    public static Optional<String> problem(RedisCluster cluster, BackupSummary backup) {
+        long limit = NodeMemoryLimit.of(cluster).orElse(Long.MAX_VALUE);
+        boolean fitsAsItIs = backup.usedMemory() <= limit * MARGIN;
+        if (!evicts(cluster)) {
+            // Fewer shards lose nothing here: a scale-in that does not fit is rejected later.
+            return fitsAsItIs ? Optional.empty() : Optional.of(shortage(backup.usedMemory(), limit));
+        }
+        String approval = "evict-" + cluster.getMetadata().getUid().split("-", -1)[0];
+        if ((fitsAsItIs && afterMerging(cluster, backup) <= limit) || approval.equals(ClusterSpec.approved(cluster))) {
+            return Optional.empty();
+        }
+        return Optional.of(shortage(Math.max(backup.usedMemory(), afterMerging(cluster, backup)), limit)
+                + (afterMerging(cluster, backup) > 0 ? ", or set spec.shards to " + backup.shards() : "")
+                + ". To restore anyway and let Redis evict keys: kubectl annotate rdc "
+                + cluster.getMetadata().getName()
+                + " -n " + cluster.getMetadata().getNamespace() + " --overwrite " + ClusterSpec.APPROVE + "="
+                + approval);
+    }
+
+    /** Returns whether Redis has to evict keys of the backup. */
+    public static boolean exceedsMemory(RedisCluster cluster, BackupSummary backup) {
+        return evicts(cluster)
+                && NodeMemoryLimit.of(cluster)
+                        .filter(limit -> Math.max(backup.usedMemory(), afterMerging(cluster, backup)) > limit)
+                        .isPresent();
+    }
+
+    private static boolean evicts(RedisCluster cluster) {
+        return cluster.getSpec().getMemory().getPolicy() != EvictionPolicy.NOEVICTION;
+    }
+
+    /** Returns what a node holds once the backup is spread over fewer shards than it has; 0 if there are not fewer. */
+    private static long afterMerging(RedisCluster cluster, BackupSummary backup) {
+        return ClusterSpec.isSharded(cluster) && cluster.getSpec().getShards() < backup.shards()
+                ? backup.totalMemory() / cluster.getSpec().getShards()
+                : 0;
+    }
+
+    private static String shortage(long needed, long limit) {
+        return "a node needs " + BackupSummary.size(needed) + " for its share of the backup, and may use "
+                + BackupSummary.size(limit) + "; raise spec.memory, and resources.limits.memory with it";
+    }
+}
