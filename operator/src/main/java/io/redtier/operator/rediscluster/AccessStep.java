@@ -9,11 +9,8 @@ import io.redtier.operator.rediscluster.StatusReport.StatusContext;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
-import io.redtier.operator.rediscluster.redis.ServedCertificates;
-import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import io.redtier.operator.status.StatusCondition;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,25 +24,24 @@ final class AccessStep {
     private final UserReconciliation users;
     private final LongScripts scripts;
     private final ReferencedSecrets secrets;
-    private final ServedCertificates certificates;
+    private final CertificateObservation certificates;
     private final PodMonitors monitors;
-    private final Clock clock;
+
     private final Duration fileRefresh;
 
     AccessStep(
             UserReconciliation users,
             LongScripts scripts,
             ReferencedSecrets secrets,
-            ServedCertificates certificates,
+            CertificateObservation certificates,
             PodMonitors monitors,
-            Clock clock,
             Duration fileRefresh) {
         this.users = users;
         this.scripts = scripts;
         this.secrets = secrets;
         this.certificates = certificates;
         this.monitors = monitors;
-        this.clock = clock;
+
         this.fileRefresh = fileRefresh;
     }
 
@@ -70,7 +66,7 @@ final class AccessStep {
                 Stream.of(
                                 users.condition(cluster, context),
                                 scripts.condition(cluster),
-                                certificate(cluster, observed, context),
+                                certificates.observe(cluster, observed, context),
                                 ExternalAccessCondition.of(cluster, context),
                                 NodeSpread.condition(cluster, observed.pods()),
                                 MaintenanceStep.condition(
@@ -91,24 +87,5 @@ final class AccessStep {
                 context.getSecondaryResources(StatefulSet.class),
                 context.getSecondaryResources(Pod.class),
                 ClusterSpec.isPaused(cluster) ? Optional.empty() : monitors.apply(cluster, context.getClient()));
-    }
-
-    private Optional<StatusCondition> certificate(
-            RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
-        return Certificates.files(context)
-                .filter(files -> observed.config().speaksTls(observed.configured()))
-                .flatMap(files -> observed.credentials()
-                        .transport()
-                        .tls()
-                        .map(tls -> CertificateCondition.of(
-                                cluster,
-                                files,
-                                certificates.outdated(
-                                        cluster.getMetadata().getUid(),
-                                        observed.pods(),
-                                        tls,
-                                        files.nodeSerial(),
-                                        files.sentinelSerial()),
-                                clock.instant())));
     }
 }

@@ -20,8 +20,8 @@ final class BackupStep {
     }
 
     /** @return {@code more} with what there is of backups */
-    StatusContext apply(RedisCluster cluster, StatusContext more, Context<RedisCluster> context) {
-        return more.with(schedule.apply(cluster, context.getClient()), restoring.apply(cluster, context));
+    StatusContext apply(RedisCluster cluster, ClusterState state, StatusContext more, Context<RedisCluster> context) {
+        return more.with(schedule.apply(cluster, context.getClient()), restoring.apply(cluster, state, context));
     }
 
     /** To be called when a RedisCluster is deleted. */

@@ -10,6 +10,7 @@ import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Condition CertificatesValid: whether clients can verify the nodes, and will be able to for a while. Pure. */
 final class CertificateCondition {
@@ -22,8 +23,16 @@ final class CertificateCondition {
 
     private CertificateCondition() {}
 
-    /** @param outdated names of pods that serve another certificate than they are to have */
-    static StatusCondition of(RedisCluster cluster, TlsFiles files, List<String> outdated, Instant now) {
+    /**
+     * @param outdated names of pods that serve another certificate than they are to have
+     * @param distrusting names of pods that have not loaded the current trust bundle
+     */
+    static StatusCondition of(
+            RedisCluster cluster, TlsFiles files, List<String> outdated, List<String> distrusting, Instant now) {
+        Optional<String> problem = files.problem(now);
+        if (problem.isPresent()) {
+            return isFalse(TYPE, "Invalid", problem.get());
+        }
         Instant end = files.notAfter();
         if (end.minus(WARNING).isBefore(now)) {
             return isFalse(
@@ -31,6 +40,15 @@ final class CertificateCondition {
                     EXPIRING,
                     "the certificate " + (end.isBefore(now) ? "ended" : "ends") + " at " + end + "; "
                             + remedy(cluster.getSpec().getTls()));
+        }
+        if (files.awaitsTrust()) {
+            return isFalse(
+                    TYPE,
+                    "ChangingCa",
+                    "the current certificates stay in use until the new CA is trusted by "
+                            + (distrusting.isEmpty()
+                                    ? "the clients, which get it with their binding"
+                                    : String.join(", ", distrusting)));
         }
         return outdated.isEmpty()
                 ? isTrue(TYPE, "Valid", "until " + end)

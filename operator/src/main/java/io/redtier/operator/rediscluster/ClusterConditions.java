@@ -125,8 +125,9 @@ final class ClusterConditions {
                     ? isFalse(DEGRADED, "Resharding", "shards are being added or given up, every slot has its replicas")
                     : isFalse(DEGRADED, "ScalingIn", String.join("; ", found.shortcomings()));
         }
-        boolean isPlanned =
-                found.rollingOut() && found.rollout().rollingUpdate().troubles().isEmpty();
+        boolean isPlanned = found.rollingOut()
+                && found.rollout().rollingUpdate().troubles().isEmpty()
+                && found.observation().quorum().problem().isEmpty();
         return found.isHealthy() || isForming(before) || isPlanned
                 ? isFalse(DEGRADED, "AsExpected", "nothing is missing that was there before")
                 : isTrue(DEGRADED, "RedundancyLost", missing(cluster, found));

@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.cluster.Resharding;
 import io.redtier.operator.rediscluster.cluster.ShardsView;
 import io.redtier.operator.rediscluster.cluster.ShardsView.BlockedSlots;
 import io.redtier.operator.rediscluster.cluster.SlotOwnership;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -30,6 +31,7 @@ import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sentinel.Planner;
 import io.redtier.operator.rediscluster.sentinel.ScaleIn;
+import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
 import io.redtier.operator.rediscluster.sentinel.TopologyHealth;
 import io.redtier.operator.rediscluster.sentinel.TopologySpec;
 import java.time.Duration;
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,6 +59,7 @@ import java.util.stream.Stream;
  * @param failingOver whether a sentinel is promoting a replica
  * @param groups the primaries that answer, each with those in sync with it
  * @param sentinels addresses of the sentinels that answer
+ * @param quorum whether they could fail over
  * @param sole data that would be lost with a pod
  * @param later steps that wait for others, or for a person
  * @param approvalNeeded what a person has to approve for that; empty when nothing
@@ -72,6 +76,7 @@ record ClusterObservation(
         boolean failingOver,
         List<ReplicationGroup> groups,
         List<String> sentinels,
+        SentinelQuorum quorum,
         SoleCopies sole,
         List<Step> later,
         Optional<Problem> approvalNeeded) {
@@ -91,11 +96,15 @@ record ClusterObservation(
      * @param deadline the longest that a pod may take to serve
      */
     ClusterObservation with(RollingUpdate rollingUpdate, MaintenanceWindow window, Duration deadline, Instant now) {
-        Next next = rollingUpdate.next(isCalm(), whole, loading(), groups, sole);
+        Next next = rollingUpdate
+                .brokenSentinels(quorum.cutOff(), groups)
+                .orElseGet(() -> rollingUpdate.next(isCalm(), whole, loading(), groups, sole));
+        Predicate<Step> waits = step -> window.holds(step)
+                && !(rollingUpdate.restartsSentinel(step) && window.allows(Disruption.SENTINEL_RESTART));
         return with(
-                Stream.concat(plan.steps().stream(), next.steps().stream().filter(step -> !window.holds(step)))
+                Stream.concat(plan.steps().stream(), next.steps().stream().filter(waits.negate()))
                         .toList(),
-                Stream.of(next.held().stream(), later.stream(), deferred(next.steps(), window))
+                Stream.of(next.held().stream(), later.stream(), deferred(next.steps(), waits))
                         .flatMap(all -> all)
                         .toList(),
                 next.problem()
@@ -104,15 +113,16 @@ record ClusterObservation(
                                 : rollingUpdate.withoutReplicas(sole, loading(), deadline, now)));
     }
 
-    private static Stream<Step> deferred(List<Step> steps, MaintenanceWindow window) {
-        return steps.stream().filter(window::holds).map(Deferred::of);
+    private static Stream<Step> deferred(List<Step> steps, Predicate<Step> waits) {
+        return steps.stream().filter(waits).map(Deferred::of);
     }
 
     /** The same without the steps that wait for the maintenance window. */
     ClusterObservation defer(MaintenanceWindow window) {
         return with(
                 plan.steps().stream().filter(step -> !window.holds(step)).toList(),
-                Stream.concat(later.stream(), deferred(plan.steps(), window)).toList(),
+                Stream.concat(later.stream(), deferred(plan.steps(), window::holds))
+                        .toList(),
                 approvalNeeded);
     }
 
@@ -156,6 +166,7 @@ record ClusterObservation(
                 failingOver,
                 groups,
                 sentinels,
+                quorum,
                 sole,
                 newLater,
                 newApproval);
@@ -246,6 +257,8 @@ record ClusterObservation(
             plan = new Plan(plan.primary(), handover, plan.problems());
         }
         List<String> shortcomings = new ArrayList<>(TopologyHealth.shortcomings(view, spec, plan.primary()));
+        SentinelQuorum quorum = SentinelQuorum.of(view, spec, plan.primary());
+        quorum.problem().ifPresent(shortcomings::add);
         boolean resizing = shortcomings.isEmpty() && scaleIn.describe().isPresent();
         scaleIn.describe().ifPresent(shortcomings::add);
         return new ClusterObservation(
@@ -260,6 +273,7 @@ record ClusterObservation(
                 view.watches().anyMatch(Watch::failingOver),
                 groups,
                 view.livingSentinels().map(SentinelView::ip).toList(),
+                quorum,
                 DataAtRisk.of(cluster, view.nodes()),
                 List.of(),
                 Optional.empty());

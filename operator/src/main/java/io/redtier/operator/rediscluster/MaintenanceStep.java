@@ -6,10 +6,12 @@ import static io.redtier.operator.status.StatusCondition.isTrue;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import io.redtier.operator.status.StatusCondition;
@@ -43,7 +45,13 @@ final class MaintenanceStep {
         /** What waits, beside steps that were planned already. */
         List<Deferred> changes(RedisCluster cluster, Context<RedisCluster> context) {
             List<Deferred> all = new ArrayList<>(shards.stream().toList());
-            if (!window.open()) {
+            if (!window.allows(Disruption.TLS_SWITCH)
+                    && ClusterSpec.servesTls(cluster) != ClusterSpec.wantsTls(cluster)) {
+                all.add(new Deferred(
+                        "Turn TLS " + (ClusterSpec.wantsTls(cluster) ? "on" : "off"),
+                        "clients have to connect differently"));
+            }
+            if (!window.allows(Disruption.POD_TEMPLATE)) {
                 ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class))
                         .forEach(set -> TemplateRollback.waiting(set)
                                 .map(what -> new Deferred(
@@ -56,12 +64,21 @@ final class MaintenanceStep {
         }
     }
 
-    /** To be called first: {@code cluster} has the spec that is in force afterwards. */
-    static Maintenance begin(RedisCluster cluster, Instant now, Context<RedisCluster> context) {
-        MaintenanceWindow window = MaintenanceWindow.of(cluster, now);
-        // Who asks for nodes by load needs them now.
-        MaintenanceWindow topology = AutoscalingStep.decidesNodes(cluster) ? MaintenanceWindow.ALWAYS : window;
-        if (topology.open() || !ClusterSpec.isSharded(cluster)) {
+    /**
+     * To be called first: {@code cluster} has the spec that is in force afterwards.
+     *
+     * @param expiry when the first certificate expires that a pod presents; empty without TLS
+     */
+    static Maintenance begin(
+            RedisCluster cluster, Optional<Instant> expiry, Instant now, Context<RedisCluster> context) {
+        MaintenanceWindow scheduled = MaintenanceWindow.of(cluster, now);
+        MaintenanceWindow window =
+                expiry.map(at -> scheduled.withCertificateExpiry(at, now)).orElse(scheduled);
+        // Autoscaling needs its nodes now, and a restore is not complete without its shards.
+        MaintenanceWindow topology = AutoscalingStep.decidesNodes(cluster) || Restoration.isSettingUp(cluster)
+                ? MaintenanceWindow.ALWAYS
+                : window;
+        if (topology.allows(Disruption.SHARD_COUNT) || !ClusterSpec.isSharded(cluster)) {
             return new Maintenance(window, topology, Optional.empty());
         }
         int asked = cluster.getSpec().getShards();

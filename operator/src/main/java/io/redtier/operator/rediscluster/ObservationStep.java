@@ -7,6 +7,8 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
+import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -86,23 +88,29 @@ final class ObservationStep {
         }
     }
 
-    Observed observe(RedisCluster cluster, Context<RedisCluster> context) {
+    Observed observe(RedisCluster cluster, MaintenanceWindow window, Context<RedisCluster> context) {
         // What the nodes hold says how many of them may go, and what they make of a change whether it goes on.
-        return observe(cluster, Rollout.of(cluster, context).needsCopies(), true, context);
+        return observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, context);
     }
 
     /** The same for an operator that does not act yet: whatever takes long the first time is done then. */
     void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
-        observe(cluster, false, false, context);
+        observe(cluster, false, false, MaintenanceWindow.ALWAYS, context);
     }
 
-    private Observed observe(RedisCluster cluster, boolean needsCopies, boolean acts, Context<RedisCluster> context) {
+    private Observed observe(
+            RedisCluster cluster,
+            boolean needsCopies,
+            boolean acts,
+            MaintenanceWindow window,
+            Context<RedisCluster> context) {
         Optional<BlockingError> certificate = certificates.prepare(cluster, acts, context);
         Optional<BlockingError> error = BlockingErrors.inSpec(cluster, secrets, context)
                 .or(() -> certificate)
                 .or(() -> podTemplates.error(cluster, context.getClient()));
         users.prepare(cluster, acts, context);
-        TlsMove tls = NodeConfig.tls(cluster, context, clock.instant(), fileRefresh);
+        TlsMove tls =
+                NodeConfig.tls(cluster, window.allows(Disruption.TLS_SWITCH), context, clock.instant(), fileRefresh);
         ClusterCredentials credentials = users.credentials(cluster, context).by(transport(cluster, tls, context));
         boolean readsUsers = acts && users.isDue(cluster, pods(cluster, context), context);
         boolean readsLoad = cluster.getSpec().getAutoscaling() != null

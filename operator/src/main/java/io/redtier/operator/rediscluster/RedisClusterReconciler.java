@@ -25,6 +25,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.LoadedTrust;
 import io.redtier.operator.rediscluster.redis.ServedCertificates;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.AuthSecret;
@@ -172,6 +173,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private final PlanStep plan;
     private final StatusReport report;
     private final SentinelEventSource sentinels;
+    private final Certificates certificates;
     private final NamespaceShares shares;
     private final RedisClusterSettings settings;
     private final ReconciliationPace pace;
@@ -188,6 +190,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             UserReconciliation users,
             Certificates certificates,
             ServedCertificates served,
+            LoadedTrust loaded,
             LongScripts scripts,
             StatusReport report,
             Connections connections,
@@ -200,6 +203,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.pace = new ReconciliationPace(settings.resync(), settings.retry());
         this.clock = clock;
         this.report = report;
+        this.certificates = certificates;
         this.shares = new NamespaceShares(threads);
         PeakMeter peaks = new PeakMeter(clock);
         PodTemplateCheck podTemplates = new PodTemplateCheck(clock, settings.usersResync());
@@ -208,7 +212,13 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.config = new ConfigStep(liveConfig, observation, ImageSource.of(operator));
         this.resources = new ResourceStep(clock, settings.progressDeadline());
         PodMonitors monitors = new PodMonitors(operator.monitoring().labelMap(), clock, settings.usersResync());
-        this.access = new AccessStep(users, scripts, secrets, served, monitors, clock, settings.fileRefresh());
+        this.access = new AccessStep(
+                users,
+                scripts,
+                secrets,
+                new CertificateObservation(certificates, served, loaded, clock),
+                monitors,
+                settings.fileRefresh());
         this.backups = new BackupStep(images, clock);
         this.autoscaling = new AutoscalingStep(clock, peaks);
         this.updates = new UpdateStep(clock, operator.lease().namespace());
@@ -221,6 +231,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 users::forget,
                 certificates::forget,
                 cluster -> served.forget(cluster.getMetadata().getUid()),
+                cluster -> loaded.forget(cluster.getMetadata().getUid()),
                 scripts::forget,
                 podTemplates::forget,
                 monitors::forget,
@@ -250,16 +261,16 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         }
         Optional<String> version = UpdateStep.begin(cluster);
         AutoscalingStep.begin(cluster, context);
-        Maintenance maintenance = MaintenanceStep.begin(cluster, clock.instant(), context);
-        Observed first = observation.observe(cluster, context);
+        Maintenance maintenance =
+                MaintenanceStep.begin(cluster, certificates.firstExpiry(cluster), clock.instant(), context);
+        Observed first = observation.observe(cluster, maintenance.window(), context);
         observed.add(cluster.getMetadata().getUid());
         List<Step> relabelled = plan.followPrimary(cluster, first, context);
         Observed seen = config.apply(cluster, first, context);
-        Optional<BlockingError> error =
-                resources.apply(cluster, seen, maintenance.window().open(), context);
+        Optional<BlockingError> error = resources.apply(cluster, seen, maintenance.window(), context);
         ClusterState state = rollout.apply(cluster, seen, error, maintenance, context);
         StatusContext more = backups.apply(
-                        cluster, access.apply(cluster, seen, state, maintenance.window(), context), context)
+                        cluster, state, access.apply(cluster, seen, state, maintenance.window(), context), context)
                 .with(
                         autoscaling.apply(cluster, seen, state, context),
                         updates.apply(cluster, version, state, maintenance.window(), context));

@@ -6,6 +6,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.AppliedInputs.Inputs;
 import io.redtier.operator.rediscluster.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
+import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.resources.DesiredState;
@@ -41,25 +43,29 @@ final class ResourceStep {
     }
 
     /**
-     * @param restarts whether pods that serve may be given another template now
+     * @param window when pods that serve may be given another template
      * @return what keeps the spec from being applied; empty when nothing does
      */
     Optional<BlockingError> apply(
-            RedisCluster cluster, Observed observed, boolean restarts, Context<RedisCluster> context) {
+            RedisCluster cluster, Observed observed, MaintenanceWindow window, Context<RedisCluster> context) {
         if (ClusterSpec.isPaused(cluster)) {
             return observed.error();
         }
-        Optional<BlockingError> error = observed.error().or(() -> applySpec(cluster, observed, restarts, context));
+        Optional<BlockingError> error = observed.error().or(() -> applySpec(cluster, observed, window, context));
         // Also while the spec can't be applied: another one may take the lead meanwhile.
         notes.update(cluster, observed.pods(), observed.nodes().primaries(), context);
         return error;
     }
 
     private Optional<BlockingError> applySpec(
-            RedisCluster cluster, Observed observed, boolean restarts, Context<RedisCluster> context) {
+            RedisCluster cluster, Observed observed, MaintenanceWindow window, Context<RedisCluster> context) {
         AcceptedConfig config = observed.configured().accepted().orElseThrow();
         DesiredState desired = new DesiredState(
-                observed.nodes().dataPods(), progress(cluster, observed.nodes(), context), config, restarts);
+                observed.nodes().dataPods(),
+                progress(cluster, observed.nodes(), context),
+                config,
+                window.allows(Disruption.POD_TEMPLATE),
+                window.allows(Disruption.SENTINEL_RESTART));
         desired.passTo(context);
         return UnboundClaims.replace(cluster, context)
                 .or(() -> applyObjects(cluster, desired, context))

@@ -3,15 +3,15 @@ package io.redtier.operator.rediscluster;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
-import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
-import io.redtier.crds.rediscluster.EvictionPolicy;
-import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RestoreSpec;
@@ -20,18 +20,21 @@ import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.backup.BackupAccess;
 import io.redtier.operator.backup.BackupSummary;
 import io.redtier.operator.backup.PodWords;
+import io.redtier.operator.backup.RestoreCapacity;
+import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.resources.BackupStore;
+import io.redtier.operator.status.ServerRefusal;
 import io.redtier.operator.status.StatusCondition;
 import io.redtier.operator.webhook.InjectionSettings;
-import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes a new RedisCluster from a backup. Its pods wait until the operator has looked at that and found that they can hold it; then
@@ -44,13 +47,12 @@ final class Restoring {
     private static final String UNUSABLE = "BackupUnusable";
     private static final String UNREADABLE = "BackupUnreadable";
     private static final String OTHER_MODE = "OtherMode";
-    private static final String TOO_LARGE = "TooLarge";
+    private static final String BLOCKED = "Blocked";
     private static final String NOT_RESTORED = "NotRestored";
 
     /** The reasons for which a person has to do something. */
-    static final List<String> PROBLEMS = List.of(UNUSABLE, UNREADABLE, OTHER_MODE, TOO_LARGE, NOT_RESTORED);
-
-    private static final BigDecimal MARGIN = new BigDecimal("1.1");
+    static final List<String> PROBLEMS =
+            List.of(UNUSABLE, UNREADABLE, OTHER_MODE, RestoreCapacity.TOO_LARGE, NOT_RESTORED, BLOCKED);
 
     private final InjectionSettings settings;
     private final Clock clock;
@@ -69,11 +71,11 @@ final class Restoring {
 
     private record Source(BackupDestination destination, String path) {}
 
-    Restored apply(RedisCluster cluster, Context<RedisCluster> context) {
+    Restored apply(RedisCluster cluster, ClusterState state, Context<RedisCluster> context) {
         RestoredStatus before = Restoration.status(cluster).orElse(null);
         boolean isDone = before != null && before.getCompletedAt() != null;
         if (isDone) {
-            return new Restored(Optional.of(done(before)), before);
+            return new Restored(Optional.of(done(before)), withoutReachedShards(before, state));
         }
         KubernetesClient client = context.getClient();
         if (cluster.getSpec().getRestoreFrom() == null) {
@@ -86,7 +88,7 @@ final class Restoring {
             return new Restored(Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; it goes on without")), before);
         }
         if (Restoration.isUnderWay(cluster)) {
-            return restore(cluster, before, context);
+            return withBlocker(restore(cluster, before, context), state);
         }
         if (before == null) {
             return new Restored(
@@ -100,7 +102,56 @@ final class Restoring {
         remove(cluster, client);
         RestoredStatus complete = Serialization.clone(before);
         complete.setCompletedAt(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
+        if (ClusterSpec.isSharded(cluster) && !cluster.getSpec().getShards().equals(before.getShards())) {
+            complete.setPendingShards(cluster.getSpec().getShards());
+        }
         return new Restored(Optional.of(done(complete)), complete);
+    }
+
+    private static RestoredStatus withoutReachedShards(RestoredStatus before, ClusterState state) {
+        if (before.getPendingShards() == null
+                || !state.isHealthy()
+                || state.servingShards().size() != before.getPendingShards()) {
+            return before;
+        }
+        RestoredStatus reached = Serialization.clone(before);
+        reached.setPendingShards(null);
+        return reached;
+    }
+
+    /** Replaces a report of progress by what keeps the data pods from starting. */
+    private static Restored withBlocker(Restored progress, ClusterState state) {
+        if (progress.condition()
+                .filter(condition -> PROBLEMS.contains(condition.reason()))
+                .isPresent()) {
+            return progress;
+        }
+        return state.error()
+                .map(BlockingError::message)
+                .or(() -> state.rollout().rollingUpdate().troubles().stream().findFirst())
+                .map(why -> new Restored(Optional.of(isFalse(TYPE, BLOCKED, why)), progress.status()))
+                .orElse(progress);
+    }
+
+    /** Applies the Deployment that serves the backup; returns why it gets no pod. */
+    private Optional<String> deploy(RedisCluster cluster, StatefulSet redis, Source source, KubernetesClient client) {
+        try {
+            Deployment store = client.resource(
+                            BackupStore.deployment(cluster, redis, source.destination(), source.path(), settings))
+                    .forceConflicts()
+                    .serverSideApply();
+            return Stream.ofNullable(store.getStatus())
+                    .flatMap(status -> Stream.ofNullable(status.getConditions()).flatMap(List::stream))
+                    .filter(condition ->
+                            "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
+                    .map(DeploymentCondition::getMessage)
+                    .findFirst();
+        } catch (KubernetesClientException e) {
+            if (!ServerRefusal.is(e)) {
+                throw e;
+            }
+            return Optional.of(ServerRefusal.advice(e));
+        }
     }
 
     private Restored restore(RedisCluster cluster, RestoredStatus before, Context<RedisCluster> context) {
@@ -118,9 +169,13 @@ final class Restoring {
         if (redis.isEmpty()) {
             return new Restored(Optional.of(isFalse(TYPE, "Waiting", "its pods are not there yet")), before);
         }
-        client.resource(BackupStore.deployment(cluster, redis.get(), source.destination(), source.path(), settings))
-                .forceConflicts()
-                .serverSideApply();
+        Optional<String> rejected = deploy(cluster, redis.get(), source, client);
+        if (rejected.isPresent()) {
+            return new Restored(
+                    Optional.of(isFalse(
+                            TYPE, BLOCKED, "the pod that reads the backup cannot be created: " + rejected.get())),
+                    before);
+        }
         PodWords pods = new PodWords(client.pods()
                 .inNamespace(cluster.getMetadata().getNamespace())
                 .withLabel(BackupStore.LABEL, cluster.getMetadata().getUid())
@@ -160,6 +215,7 @@ final class Restoring {
         found.setPath(source.path());
         found.setShards(summary.get().shards());
         found.setKeys(summary.get().keys());
+        found.setExceedsMemory(RestoreCapacity.exceedsMemory(cluster, summary.get()) ? Boolean.TRUE : null);
         return new Restored(Optional.of(isFalse(TYPE, "Loading", "the pods load " + found.getKeys() + " keys")), found);
     }
 
@@ -173,33 +229,7 @@ final class Restoring {
                             + cluster.getSpec().getMode()
                             + " can't load; delete this RedisCluster, and create it with mode: " + backup.mode()));
         }
-        // Others make room by themselves. Nodes also need some memory for clients, which is not data.
-        return memory(cluster)
-                .filter(memory -> cluster.getSpec().getMemory().getPolicy() == EvictionPolicy.NOEVICTION)
-                .filter(memory -> memory.multiply(MARGIN).compareTo(BigDecimal.valueOf(backup.usedMemory())) < 0)
-                .map(memory -> isFalse(
-                        TYPE,
-                        TOO_LARGE,
-                        "a node needs " + BackupSummary.size(backup.usedMemory())
-                                + " for its part of the backup, and may use "
-                                + BackupSummary.size(memory.longValue())
-                                + "; raise spec.memory, and resources.limits.memory with it"));
-    }
-
-    /** What a node may use for data; empty where nothing limits it. */
-    private static Optional<BigDecimal> memory(RedisCluster cluster) {
-        MemorySpec memory = cluster.getSpec().getMemory();
-        if (memory.getMaxMemory() != null) {
-            return Optional.of(Quantity.getAmountInBytes(memory.getMaxMemory()));
-        }
-        return Optional.ofNullable(cluster.getSpec().getResources())
-                .map(resources -> resources.getLimits())
-                .map(limits -> limits.get("memory"))
-                .map(Quantity::getAmountInBytes)
-                .map(limit -> memory.getMaxMemoryPercentOfLimit() == null
-                        ? limit
-                        : limit.multiply(BigDecimal.valueOf(memory.getMaxMemoryPercentOfLimit()))
-                                .movePointLeft(2));
+        return RestoreCapacity.problem(cluster, backup).map(why -> isFalse(TYPE, RestoreCapacity.TOO_LARGE, why));
     }
 
     /** @throws IllegalStateException with what is wrong, and what to do */
@@ -244,6 +274,12 @@ final class Restoring {
     }
 
     private static StatusCondition done(RestoredStatus restored) {
-        return isTrue(TYPE, "Restored", "it began with the " + restored.getKeys() + " keys of " + restored.getPath());
+        return isTrue(
+                TYPE,
+                "Restored",
+                Boolean.TRUE.equals(restored.getExceedsMemory())
+                        ? "the backup " + restored.getPath() + " was loaded, but its " + restored.getKeys()
+                                + " keys exceed spec.memory, so Redis evicts some of them"
+                        : "it began with the " + restored.getKeys() + " keys of " + restored.getPath());
     }
 }

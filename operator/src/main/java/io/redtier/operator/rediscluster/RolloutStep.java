@@ -4,6 +4,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.Rollout;
@@ -38,7 +39,10 @@ final class RolloutStep {
                 .withDeferred(maintenance.changes(cluster, context))
                 .with(ClusterSpec.failoverRequest(cluster, clock.instant()));
         ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods());
-        return state.isHealthy() && !state.rollingOut() && !ClusterSpec.isPaused(cluster)
+        return state.isHealthy()
+                        && !state.rollingOut()
+                        && !ClusterSpec.isPaused(cluster)
+                        && maintenance.window().allows(Disruption.POD_RESTART)
                 ? spread.next(cluster, seen.pods(), rollout.rollingUpdate(), context.getClient())
                         .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods()))
                         .orElse(state)

@@ -13,6 +13,7 @@ import io.redtier.operator.rediscluster.cluster.SlotOwnership;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
+import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,7 @@ final class ShardedObservation {
                         .map(shard -> replicationGroup(shard, ownership, spec))
                         .toList(),
                 List.of(),
+                SentinelQuorum.NONE,
                 DataAtRisk.of(cluster, view.pods()),
                 spec.equals(asked)
                         ? List.of()

@@ -12,6 +12,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.UpdatePhase;
 import io.redtier.crds.rediscluster.UpdateStatus;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
@@ -147,7 +148,7 @@ final class UpdateStep {
                             version + " was taken back: " + before.getFailure()
                                     + ". Write another version into the ConfigMap " + VersionCatalogue.NAME)));
         }
-        if (!window.open()) {
+        if (!window.allows(Disruption.MINOR_UPGRADE)) {
             return new Report(
                     before,
                     Optional.of(isFalse(

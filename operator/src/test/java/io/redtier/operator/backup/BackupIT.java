@@ -19,13 +19,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.params.SetParams;
 
 /** Backups from kubectl apply to a new RedisCluster with the data. */
@@ -83,6 +88,12 @@ class BackupIT {
                 "backup: one",
                 "OtherMode",
                 "create it with mode: Sentinel");
+        assertHeld(
+                namespace,
+                SENTINEL + "tls: {secretRef: {name: missing}}\n",
+                "backup: one",
+                "Blocked",
+                "there is no Secret missing");
 
         try (ClusterUnderTest shop =
                 new ClusterUnderTest(kubernetes, namespace, spec + "restoreFrom: {backup: one}\n")) {
@@ -105,6 +116,57 @@ class BackupIT {
                                     .withName("shop-restore")
                                     .get()
                             == null);
+        }
+    }
+
+    /** The Job is planned for three shards; its attempts fail for a full volume until there are four. */
+    @Test
+    void aRetrySeesANewShardAndARestoreIntoFewerShardsNeedsApproval() {
+        String namespace = "backup-shards";
+        String three =
+                "mode: Cluster\nshards: 3\nreplicas: 0\nversion: \"7.0\"\nmemory: {maxMemory: 48Mi, policy: allkeys-lru}\n";
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, three)) {
+            volume(namespace, "small", "storageClassName: limited, resources: {requests: {storage: 5Mi}}");
+            shop.awaitHealthy();
+            try (RedisClusterClient client = RedisClusterClient.builder()
+                    .nodes(Set.of(new HostAndPort(shop.address("shop"), 6379)))
+                    .clientConfig(shop.configuration()
+                            .password(shop.administratorPassword())
+                            .build())
+                    .build()) {
+                for (int i = 0; i < 1000; i++) {
+                    client.set("key-" + i, "x".repeat(40_000));
+                }
+                byte[] noise = new byte[6 << 20];
+                new Random(1).nextBytes(noise);
+                client.set("noise".getBytes(StandardCharsets.UTF_8), noise);
+                backup(namespace, "one", "small");
+                await("an attempt fails").atMost(ClusterUnderTest.PATIENCE).until(() -> String.valueOf(
+                                status(namespace, "one").getConditions())
+                        .contains("tried again"));
+                shop.apply(three.replace("shards: 3", "shards: 4"));
+                await("the Job is replaced").atMost(ClusterUnderTest.PATIENCE).until(() -> Integer.valueOf(4)
+                        .equals(status(namespace, "one").getShards()));
+                client.del("noise");
+            }
+            assertThat(awaitEnd(namespace, "one"))
+                    .extracting(RedisBackupStatus::getPhase, RedisBackupStatus::getKeys)
+                    .containsExactly(BackupPhase.Succeeded, 1000L);
+        }
+        String closed = "maintenanceWindow: {start: \"0 "
+                + Instant.now().atZone(ZoneOffset.UTC).plusHours(12).getHour() + " * * *\"}\n";
+        try (ClusterUnderTest copy = new ClusterUnderTest(
+                kubernetes, namespace, three.replace("48Mi", "14Mi") + closed + "restoreFrom: {backup: one}\n")) {
+            copy.awaitCondition("Restored", "False", "TooLarge");
+            String message = copy.condition("Restored").orElseThrow().getMessage();
+            copy.annotate("redtier.io/approve", message.substring(message.lastIndexOf('=') + 1));
+
+            copy.awaitCondition("Restored", "True", "Restored");
+            assertThat(copy.condition("Restored").orElseThrow().getMessage()).contains("Redis evicts some");
+            await("the shards are merged although the window is closed")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> copy.status().getPrimaries() == 3
+                            && copy.status().getRestored().getPendingShards() == null);
         }
     }
 

@@ -10,6 +10,9 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -66,6 +69,30 @@ public final class ClusterUnderTest implements AutoCloseable {
     /** As {@code kubectl scale} and autoscalers do, which know nothing of the spec. */
     public void scale(int replicas) {
         resource().scale(replicas);
+    }
+
+    /** Sets an annotation of the RedisCluster. */
+    public void annotate(String name, String value) {
+        resource()
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        Serialization.asJson(Map.of("metadata", Map.of("annotations", Map.of(name, value)))));
+    }
+
+    /** Waits until the current generation of the spec is applied and all nodes are healthy. */
+    public void awaitApplied() {
+        await("the spec of " + namespace + " is applied")
+                .atMost(PATIENCE.multipliedBy(2))
+                .untilAsserted(() -> {
+                    RedisCluster cluster = resource().get();
+                    assertThat(Conditions.find(cluster.getStatus().getConditions(), "ConfigurationApplied"))
+                            .get()
+                            .extracting(Condition::getObservedGeneration, Condition::getReason)
+                            .containsExactly(cluster.getMetadata().getGeneration(), "Applied");
+                    assertThat(cluster.getStatus().getPhase())
+                            .as("%s", cluster.getStatus().getConditions())
+                            .hasToString("Ready");
+                });
     }
 
     public KubernetesClient client() {

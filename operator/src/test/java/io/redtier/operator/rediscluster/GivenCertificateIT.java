@@ -11,6 +11,11 @@ import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.tls.CertManager;
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -31,10 +36,11 @@ class GivenCertificateIT {
     /** cert-manager itself is played by the test: it issues what its object Certificate asks for. */
     @Test
     @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
-    void certManagerIsAskedForACertificateThatNamesTheNodes() {
+    void certManagerIsAskedForACertificateThatNamesTheNodes() throws CertificateException {
         kubernetes.client().resource(CertManager.DEFINITION).serverSideApply();
         String spec = "mode: Sentinel\nreplicas: 2\nmemory: {maxMemory: 64Mi}\n"
-                + "version: \"7.0\"\ntls: {certManager: {issuerRef: {name: company, kind: ClusterIssuer}}}\n";
+                + "version: \"7.0\"\ntls: {certManager: {issuerRef: {name: company, kind: ClusterIssuer},"
+                + " commonName: shop.example.com, keyType: RSA-2048}}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "cert-manager", spec)) {
             shop.awaitCondition("ConfigurationApplied", "False", "CertificateRefused");
             assertThat(shop.condition("ConfigurationApplied").get().getMessage())
@@ -49,6 +55,17 @@ class GivenCertificateIT {
                     .until(() -> issuer.issue()
                             && shop.pods(Labels.REDIS).stream().allMatch(pod -> issuer.names()
                                     .contains(pod.getStatus().getPodIP())));
+            X509Certificate issued = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(Base64.getDecoder()
+                            .decode(shop.client()
+                                    .secrets()
+                                    .inNamespace("cert-manager")
+                                    .withName("shop-cert-manager")
+                                    .get()
+                                    .getData()
+                                    .get("tls.crt"))));
+            assertThat(issued.getSubjectX500Principal().getName()).isEqualTo("CN=shop.example.com");
+            assertThat(issued.getPublicKey().getAlgorithm()).isEqualTo("RSA");
             try (UnifiedJedis client = TlsClient.connect(shop, shop.binding())) {
                 assertThat(client.set("some", "value")).isEqualTo("OK");
             }

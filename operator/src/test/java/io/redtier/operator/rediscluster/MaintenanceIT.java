@@ -8,7 +8,6 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.PlannedStep;
-import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
@@ -18,7 +17,6 @@ import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -109,23 +107,13 @@ class MaintenanceIT {
     }
 
     /** A window that opens in twelve hours. */
-    private static String closed() {
+    static String closed() {
         int hour = Instant.now().atZone(ZoneOffset.UTC).plusHours(12).getHour();
         return "maintenanceWindow: {start: \"0 " + hour + " * * *\", duration: 30m}\n";
     }
 
-    private static void openNow(ClusterUnderTest shop) {
-        shop.client()
-                .resources(RedisCluster.class)
-                .inNamespace(shop.namespace())
-                .withName("shop")
-                .edit(cluster -> {
-                    cluster.getMetadata()
-                            .setAnnotations(Map.of(
-                                    MaintenanceWindow.ANNOTATION,
-                                    String.valueOf(Instant.now().getEpochSecond())));
-                    return cluster;
-                });
+    static void openNow(ClusterUnderTest shop) {
+        shop.annotate(MaintenanceWindow.ANNOTATION, String.valueOf(Instant.now().getEpochSecond()));
     }
 
     private static List<String> images(ClusterUnderTest shop) {

@@ -33,22 +33,33 @@ final class MovingWriter implements AutoCloseable {
     private final AtomicInteger errors = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Thread thread = new Thread(this::write, "moving-writer");
+    private final String prefix;
+    private final int replicas;
 
     MovingWriter(ClusterUnderTest shop) {
+        this(shop, "written-", 0);
+    }
+
+    /** @param replicas how many replicas must have a write before it counts as acknowledged */
+    MovingWriter(ClusterUnderTest shop, String prefix, int replicas) {
         this.shop = shop;
+        this.prefix = prefix;
+        this.replicas = replicas;
         thread.start();
     }
 
     private void write() {
         UnifiedJedis client = null;
         for (int i = 0; !closed.get(); i++) {
-            String key = "written-" + i;
+            String key = prefix + i;
             boolean done = false;
             for (int attempt = 0; attempt < TRIES && !done; attempt++) {
                 try {
                     client = client == null ? connect() : client;
                     client.set(key, "value of " + key);
-                    acknowledged.put(key, "value of " + key);
+                    if (replicas == 0 || client.waitReplicas(key, replicas, PAUSE.toMillis()) >= replicas) {
+                        acknowledged.put(key, "value of " + key);
+                    }
                     done = true;
                 } catch (JedisException e) {
                     if (client != null) {
@@ -96,6 +107,11 @@ final class MovingWriter implements AutoCloseable {
     void assertNothingLostAndNoErrors() {
         close();
         assertThat(errors).as("writes that failed three times").hasValue(0);
+        assertNothingLost();
+    }
+
+    void assertNothingLost() {
+        close();
         try (UnifiedJedis reader = connect()) {
             assertThat(acknowledged).isNotEmpty().allSatisfy((key, value) -> assertThat(reader.get(key))
                     .isEqualTo(value));

@@ -2,17 +2,13 @@ package io.redtier.operator.rediscluster.maintenance;
 
 import io.redtier.crds.rediscluster.MaintenanceWindowSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.cluster.ShardStep.Handover;
-import io.redtier.operator.rediscluster.cluster.ShardStep.MoveSlots;
-import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.plan.Step;
-import io.redtier.operator.rediscluster.plan.Switchover;
-import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.schedule.CronSchedule;
 import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,25 +17,26 @@ import java.util.stream.Stream;
  * @param open whether it may
  * @param opens when the window opens next; empty if it never does, or there is none
  * @param fault what is wrong with the window; empty when nothing is
+ * @param exempt what cannot wait, although the window is closed
  */
-public record MaintenanceWindow(boolean open, Optional<Instant> opens, Optional<String> fault) {
+public record MaintenanceWindow(boolean open, Optional<Instant> opens, Optional<String> fault, Set<Disruption> exempt) {
 
     /** On a RedisCluster: the window opens then, in seconds since 1970, for as long as it always does. */
     public static final String ANNOTATION = "redtier.io/maintain";
 
     /** There is none, and nothing waits. */
-    public static final MaintenanceWindow ALWAYS = new MaintenanceWindow(true, Optional.empty(), Optional.empty());
+    public static final MaintenanceWindow ALWAYS =
+            new MaintenanceWindow(true, Optional.empty(), Optional.empty(), Set.of());
 
-    /** In this time a RedisCluster that was made from a backup gets the number of shards that its spec asks for. */
-    private static final Duration SETTING_UP = Duration.ofDays(1);
+    /** A certificate that expires later than this is no reason to act yet. */
+    private static final Duration EXPIRY_NOTICE = Duration.ofDays(14);
+
+    /** Time to replace certificates after the window has opened. */
+    private static final Duration RENEWAL_TIME = Duration.ofHours(1);
 
     public static MaintenanceWindow of(RedisCluster cluster, Instant now) {
         MaintenanceWindowSpec spec = cluster.getSpec().getMaintenanceWindow();
-        boolean isNew = Restoration.status(cluster)
-                .flatMap(restored -> Optional.ofNullable(restored.getCompletedAt()))
-                .filter(at -> Instant.parse(at).plus(SETTING_UP).isAfter(now))
-                .isPresent();
-        if (spec == null || isNew) {
+        if (spec == null) {
             return ALWAYS;
         }
         Duration length = Durations.parse(spec.getDuration());
@@ -51,12 +48,14 @@ public record MaintenanceWindow(boolean open, Optional<Instant> opens, Optional<
                     Stream.concat(schedule.last(now).stream(), asked.stream())
                             .anyMatch(start -> isWithin(start, length, now)),
                     schedule.next(now),
-                    Optional.empty());
+                    Optional.empty(),
+                    Set.of());
         } catch (IllegalArgumentException e) {
             return new MaintenanceWindow(
                     asked.filter(start -> isWithin(start, length, now)).isPresent(),
                     Optional.empty(),
-                    Optional.of(e.getMessage()));
+                    Optional.of(e.getMessage()),
+                    Set.of());
         }
     }
 
@@ -71,17 +70,22 @@ public record MaintenanceWindow(boolean open, Optional<Instant> opens, Optional<
                 .map(value -> Instant.ofEpochSecond(Long.parseLong(value)));
     }
 
-    /** Whether {@code step} has to wait: it disrupts clients, and nothing gets better by it. */
+    /** Returns whether a change of this kind may start now. */
+    public boolean allows(Disruption disruption) {
+        return open || exempt.contains(disruption);
+    }
+
+    /** Returns whether {@code step} has to wait. */
     public boolean holds(Step step) {
-        if (open) {
-            return false;
-        }
-        if (step instanceof Restart restart) {
-            return restart.pod().ready() && !restart.urgent();
-        }
-        if (step instanceof MoveSlots move) {
-            return !move.isBegun();
-        }
-        return step instanceof Handover || step instanceof Switchover;
+        return Disruption.of(step).filter(disruption -> !allows(disruption)).isPresent();
+    }
+
+    /** Returns this window without the wait for changes that replace a certificate, if that expires before the window opens. */
+    public MaintenanceWindow withCertificateExpiry(Instant expiry, Instant now) {
+        boolean expiresFirst = expiry.isBefore(now.plus(EXPIRY_NOTICE))
+                && opens.filter(at -> at.plus(RENEWAL_TIME).isBefore(expiry)).isEmpty();
+        return expiresFirst
+                ? new MaintenanceWindow(open, opens, fault, Set.of(Disruption.SENTINEL_RESTART, Disruption.TLS_SWITCH))
+                : this;
     }
 }

@@ -30,6 +30,17 @@ public final class Restoration {
                         || Objects.equals(status.getSlotsAssigned(), Protocol.CLUSTER_HASHSLOTS));
     }
 
+    /** Returns whether the data is still loaded, or spread over the shards that the spec asked for when it was loaded. */
+    public static boolean isSettingUp(RedisCluster cluster) {
+        return isUnderWay(cluster)
+                || status(cluster)
+                        .filter(restored -> restored.getCompletedAt() == null
+                                || restored.getPendingShards() != null
+                                        && restored.getPendingShards()
+                                                .equals(cluster.getSpec().getShards()))
+                        .isPresent();
+    }
+
     /** The number of shards that count instead of the spec's; empty when those do. */
     static Optional<Integer> shards(RedisCluster cluster) {
         return isUnderWay(cluster) ? status(cluster).map(RestoredStatus::getShards) : Optional.empty();

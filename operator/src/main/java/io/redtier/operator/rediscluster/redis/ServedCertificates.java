@@ -8,10 +8,15 @@ import io.redtier.operator.rediscluster.model.PodRef;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.HostAndPort;
 
@@ -26,7 +31,7 @@ public class ServedCertificates {
 
     private final NodeConnector connector;
     private final ParallelCalls parallelCalls = new ParallelCalls("redis-certificates");
-    private final Map<String, Map<String, String>> right = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, X509Certificate>> right = new ConcurrentHashMap<>();
 
     public ServedCertificates(NodeConnector connector) {
         this.connector = connector;
@@ -40,7 +45,11 @@ public class ServedCertificates {
      */
     public List<String> outdated(
             String clusterUid, ClusterPods pods, Transport.Tls tls, String nodes, String sentinels) {
-        Map<String, String> known = right.computeIfAbsent(clusterUid, uid -> new ConcurrentHashMap<>());
+        Map<String, X509Certificate> known = right.computeIfAbsent(clusterUid, uid -> new ConcurrentHashMap<>());
+        known.keySet()
+                .retainAll(Stream.concat(pods.data().stream(), pods.sentinels().stream())
+                        .map(PodRef::uid)
+                        .toList());
         List<String> outdated = new ArrayList<>();
         compare(pods.data(), RedisPorts.REDIS, nodes, tls, known, outdated);
         compare(pods.sentinels(), RedisPorts.SENTINEL, sentinels, tls, known, outdated);
@@ -52,27 +61,36 @@ public class ServedCertificates {
             int port,
             String wanted,
             Transport.Tls tls,
-            Map<String, String> known,
+            Map<String, X509Certificate> known,
             List<String> outdated) {
         List<PodRef> unknown = pods.stream()
-                .filter(pod -> pod.canBeAsked() && !pod.terminating() && !wanted.equals(known.get(pod.uid())))
+                .filter(pod -> pod.canBeAsked() && !pod.terminating() && !wanted.equals(serial(known.get(pod.uid()))))
                 .toList();
-        parallelCalls.ask(unknown, pod -> known.put(pod.uid(), serial(pod, port, tls)));
+        parallelCalls.ask(
+                unknown, pod -> presented(pod, port, tls).map(certificate -> known.put(pod.uid(), certificate)));
         unknown.stream()
-                .filter(pod -> !wanted.equals(known.get(pod.uid())))
+                .filter(pod -> !wanted.equals(serial(known.get(pod.uid()))))
                 .map(PodRef::name)
                 .forEach(outdated::add);
     }
 
-    private String serial(PodRef pod, int port, Transport.Tls tls) {
+    /** Returns when the first certificate expires that {@link #outdated} has seen. */
+    public Optional<Instant> firstExpiry(String clusterUid) {
+        return right.getOrDefault(clusterUid, Map.of()).values().stream()
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder());
+    }
+
+    private static String serial(X509Certificate certificate) {
+        return certificate == null ? "" : certificate.getSerialNumber().toString(16);
+    }
+
+    private Optional<X509Certificate> presented(PodRef pod, int port, Transport.Tls tls) {
         try {
-            return connector
-                    .certificate(new HostAndPort(pod.ip(), port), tls)
-                    .getSerialNumber()
-                    .toString(16);
+            return Optional.of(connector.certificate(new HostAndPort(pod.ip(), port), tls));
         } catch (IOException e) {
             LOG.debugf("%s shows no certificate: %s", pod.name(), e.getMessage());
-            return "";
+            return Optional.empty();
         }
     }
 

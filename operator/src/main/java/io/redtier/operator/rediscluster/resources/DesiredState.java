@@ -14,8 +14,10 @@ import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
  * @param progress how the rollout goes that is under way
  * @param config the directives that the nodes have taken
  * @param restarts whether pods that serve may be given another template now
+ * @param sentinelRestarts whether sentinels may be restarted now for other CAs
  */
-public record DesiredState(int dataPods, RolloutProgress progress, AcceptedConfig config, boolean restarts) {
+public record DesiredState(
+        int dataPods, RolloutProgress progress, AcceptedConfig config, boolean restarts, boolean sentinelRestarts) {
 
     /** Gives it to all objects that the workflow applies next. */
     public void passTo(Context<RedisCluster> context) {
@@ -27,6 +29,10 @@ public record DesiredState(int dataPods, RolloutProgress progress, AcceptedConfi
         return context.managedWorkflowAndDependentResourceContext()
                 .get(DesiredState.class, DesiredState.class)
                 .orElseGet(() -> new DesiredState(
-                        ClusterSpec.dataPods(cluster), RolloutProgress.none(), NodeConfig.initial(cluster), true));
+                        ClusterSpec.dataPods(cluster),
+                        RolloutProgress.none(),
+                        NodeConfig.initial(cluster),
+                        true,
+                        true));
     }
 }

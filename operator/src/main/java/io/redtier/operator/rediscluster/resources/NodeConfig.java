@@ -50,10 +50,12 @@ public final class NodeConfig {
     }
 
     /** How the nodes are to be spoken to, by what the ConfigMap says of it. */
-    public static TlsMove tls(RedisCluster cluster, Context<RedisCluster> context, Instant now, Duration notice) {
+    public static TlsMove tls(
+            RedisCluster cluster, boolean maySwitch, Context<RedisCluster> context, Instant now, Duration notice) {
         Optional<ConfigMap> map = map(cluster, context);
-        boolean wanted = ClusterSpec.wantsTls(cluster);
         boolean on = TlsDirectives.areOn(inForce(map));
+        // Outside the maintenance window, running nodes stay as they are.
+        boolean wanted = maySwitch || map.isEmpty() ? ClusterSpec.wantsTls(cluster) : on;
         return TlsMove.next(
                 wanted,
                 on,

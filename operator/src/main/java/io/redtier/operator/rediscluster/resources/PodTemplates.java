@@ -6,6 +6,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
+import io.redtier.operator.rediscluster.tls.TlsPods;
 import java.util.Optional;
 
 /** Which pod templates are in force in one reconciliation: what a look at the pods has shown. Stateless. */
@@ -26,21 +27,21 @@ public final class PodTemplates {
     static StatefulSet choose(StatefulSet wanted, RedisCluster cluster, Context<RedisCluster> context) {
         DesiredState state = DesiredState.of(cluster, context);
         Optional<StatefulSet> actual = actual(wanted, context);
+        // Sentinels can't work without their certificate, so that never waits.
+        boolean urgent = actual.filter(set -> differ(set, wanted, SentinelStatefulSet.CERTIFICATE)
+                        || (state.sentinelRestarts() && differ(set, wanted, TlsPods.TRUST)))
+                .isPresent();
         return TemplateRollback.decide(
-                wanted,
-                actual,
-                state.progress(),
-                ClusterSpec.approved(cluster),
-                !state.restarts()
-                        && actual.filter(set -> certificate(set).equals(certificate(wanted)))
-                                .isPresent());
+                wanted, actual, state.progress(), ClusterSpec.approved(cluster), !state.restarts() && !urgent);
     }
 
-    /** Of sentinels, who can't work without it, so that it never waits. */
-    private static String certificate(StatefulSet set) {
+    private static boolean differ(StatefulSet one, StatefulSet other, String podAnnotation) {
+        return !annotation(one, podAnnotation).equals(annotation(other, podAnnotation));
+    }
+
+    private static Optional<String> annotation(StatefulSet set, String name) {
         return Optional.ofNullable(set.getSpec().getTemplate().getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(SentinelStatefulSet.CERTIFICATE))
-                .orElse("");
+                .map(annotations -> annotations.get(name));
     }
 
     /** The StatefulSet that there is; empty before it is created. */

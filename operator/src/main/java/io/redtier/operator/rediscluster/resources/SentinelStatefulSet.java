@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -20,6 +22,7 @@ import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
+import io.redtier.operator.rediscluster.tls.TlsPods;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,16 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(), certificate);
+        certificate
+                .flatMap(serial -> Certificates.files(context))
+                .flatMap(TlsFiles::trustId)
+                .ifPresent(id -> {
+                    ObjectMeta pod = wanted.getSpec().getTemplate().getMetadata();
+                    pod.setAnnotations(new ObjectMetaBuilder(pod)
+                            .addToAnnotations(TlsPods.TRUST, id)
+                            .build()
+                            .getAnnotations());
+                });
         return PodTemplates.choose(images.add(wanted, PodTemplates.actual(wanted, context), cluster), cluster, context);
     }
 

@@ -120,6 +120,25 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         return Next.of(calm ? ailing(loading, groups, sole).stream().toList() : List.of());
     }
 
+    /**
+     * Returns the restart of all outdated sentinels that are of no use, whatever else is missing: they may need the new template to
+     * recover. Empty if there are none, and while there is no primary for new ones to watch.
+     *
+     * @param cutOff names of the sentinel pods that cannot reach the primary
+     */
+    public Optional<Next> brokenSentinels(Set<String> cutOff, List<ReplicationGroup> groups) {
+        List<Step> steps = sentinels.outdated().stream()
+                .filter(pod -> !pod.terminating() && !pod.isWreck() && (!pod.ready() || cutOff.contains(pod.name())))
+                .<Step>map(pod -> new Restart(pod, true, "the sentinel does not work, and has an earlier template"))
+                .toList();
+        return steps.isEmpty() || groups.isEmpty() ? Optional.empty() : Optional.of(Next.of(steps));
+    }
+
+    /** Returns whether {@code step} replaces a sentinel pod. */
+    public boolean restartsSentinel(Step step) {
+        return step instanceof Restart restart && sentinels.pods().contains(restart.pod());
+    }
+
     private Next hold(List<RollingPod> pods, SoleCopies sole) {
         return new Next(
                 List.of(),

@@ -35,15 +35,16 @@ record Authorities(
      * @param cluster name of the RedisCluster
      * @param asked what a person has written to ask for a renewal; each other text asks for another one
      * @param notice how long a new one is trusted before it signs
+     * @param trusted whether all pods were seen to trust those of {@code before}
      */
     static Authorities current(
-            Optional<Authorities> before, String cluster, String asked, Instant now, Duration notice) {
+            Optional<Authorities> before, String cluster, String asked, Instant now, Duration notice, boolean trusted) {
         if (before.isEmpty()) {
             return new Authorities(create(cluster, now), Optional.empty(), Optional.empty(), asked);
         }
         Authorities present = before.get();
         if (present.next.isPresent()) {
-            return begun(present.next.get()).plus(notice).isAfter(now)
+            return !trusted || begun(present.next.get()).plus(notice).isAfter(now)
                     ? present
                     : new Authorities(
                             present.next.get(),

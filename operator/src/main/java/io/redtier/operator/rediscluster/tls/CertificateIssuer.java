@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.tls;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -28,7 +27,6 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -70,7 +68,12 @@ final class CertificateIssuer {
      * @param names hosts and addresses; none for clients alone, whom nobody is to take for a server
      */
     static KeyedCertificate node(KeyedCertificate authority, String name, Collection<String> names, Instant now) {
-        KeyPair keys = keys();
+        return node(authority, name, names, keys(), now);
+    }
+
+    /** The same for given keys. */
+    static KeyedCertificate node(
+            KeyedCertificate authority, String name, Collection<String> names, KeyPair keys, Instant now) {
         X509Certificate issuer = authority.x509();
         X509v3CertificateBuilder builder =
                 builder(issuer.getSubjectX500Principal(), new X500Principal("CN=" + name), keys, now, NODE_LIFE);
@@ -125,18 +128,11 @@ final class CertificateIssuer {
         try {
             X509Certificate certificate = new JcaX509CertificateConverter()
                     .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
-            return new KeyedCertificate(pem(certificate), pem(new JcaPKCS8Generator(keys.getPrivate(), null)));
+            return new KeyedCertificate(
+                    Pem.write(certificate), Pem.write(new JcaPKCS8Generator(keys.getPrivate(), null)));
         } catch (OperatorCreationException | GeneralSecurityException | IOException e) {
             throw new IllegalStateException("a certificate could not be signed", e);
         }
-    }
-
-    private static String pem(Object object) throws IOException {
-        StringWriter text = new StringWriter();
-        try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-            writer.writeObject(object);
-        }
-        return text.toString();
     }
 
     private static KeyPair keys() {

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.rediscluster.CertManagerSpec;
+import io.redtier.crds.rediscluster.CertificateKeyType;
 import io.redtier.crds.rediscluster.IssuerRef;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
@@ -11,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What cert-manager is asked for: its object Certificate. Pure. */
 final class CertificateRequest {
@@ -37,7 +40,8 @@ final class CertificateRequest {
      * @param external the one of them by which clients outside Kubernetes get in
      */
     static GenericKubernetesResource of(RedisCluster cluster, Collection<String> names, Optional<String> external) {
-        IssuerRef issuer = cluster.getSpec().getTls().getCertManager().getIssuerRef();
+        CertManagerSpec wanted = cluster.getSpec().getTls().getCertManager();
+        IssuerRef issuer = wanted.getIssuerRef();
         List<String> hosts = names.stream()
                 .filter(name ->
                         name.endsWith(".svc") || external.filter(name::equals).isPresent())
@@ -45,6 +49,26 @@ final class CertificateRequest {
                 .toList();
         List<String> addresses =
                 names.stream().filter(CertificateIssuer::isAddress).toList();
+        Map<String, Object> spec = new TreeMap<>();
+        spec.put("secretName", name(cluster));
+        spec.put("dnsNames", hosts);
+        spec.put("ipAddresses", addresses);
+        spec.put("usages", List.of("server auth", "client auth"));
+        spec.put(
+                "privateKey",
+                privateKey(wanted.getKeyType() == null ? CertificateKeyType.ECDSA_256 : wanted.getKeyType()));
+        spec.put(
+                "issuerRef",
+                Map.of(
+                        "name",
+                        issuer.getName(),
+                        "kind",
+                        issuer.getKind() == null ? "Issuer" : issuer.getKind(),
+                        "group",
+                        issuer.getGroup() == null ? "cert-manager.io" : issuer.getGroup()));
+        if (wanted.getCommonName() != null) {
+            spec.put("commonName", wanted.getCommonName());
+        }
         return new GenericKubernetesResourceBuilder()
                 .withApiVersion("cert-manager.io/v1")
                 .withKind("Certificate")
@@ -59,27 +83,12 @@ final class CertificateRequest {
                         .withUid(cluster.getMetadata().getUid())
                         .build())
                 .endMetadata()
-                .addToAdditionalProperties(
-                        "spec",
-                        Map.of(
-                                "secretName",
-                                name(cluster),
-                                "dnsNames",
-                                hosts,
-                                "ipAddresses",
-                                addresses,
-                                "usages",
-                                List.of("server auth", "client auth"),
-                                "privateKey",
-                                Map.of("algorithm", "ECDSA", "size", 256, "rotationPolicy", "Always"),
-                                "issuerRef",
-                                Map.of(
-                                        "name",
-                                        issuer.getName(),
-                                        "kind",
-                                        issuer.getKind() == null ? "Issuer" : issuer.getKind(),
-                                        "group",
-                                        issuer.getGroup() == null ? "cert-manager.io" : issuer.getGroup())))
+                .addToAdditionalProperties("spec", spec)
                 .build();
+    }
+
+    private static Map<String, Object> privateKey(CertificateKeyType type) {
+        String[] parts = type.name().split("_", -1);
+        return Map.of("algorithm", parts[0], "size", Integer.valueOf(parts[1]), "rotationPolicy", "Always");
     }
 }

@@ -10,7 +10,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
-import io.redtier.operator.UseConsent;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -52,6 +51,9 @@ public class Certificates {
     /** What cert-manager was asked for last, by the same. */
     private final Map<String, GenericKubernetesResource> requested = new ConcurrentHashMap<>();
 
+    /** What the pods were last seen to have loaded, by the same. */
+    private final Map<String, ObservedTrust> observed = new ConcurrentHashMap<>();
+
     public Certificates(ReferencedSecrets secrets, Clock clock, OperatorConfig config) {
         this.secrets = secrets;
         this.clock = clock;
@@ -69,7 +71,14 @@ public class Certificates {
         Optional<TlsSpec> spec =
                 Optional.ofNullable(cluster.getSpec().getTls()).filter(tls -> ClusterSpec.wantsTls(cluster));
         if (spec.isEmpty()) {
-            keep(cluster, before.filter(files -> TlsPods.needCertificates(context)), context);
+            // Turning TLS off may wait for the maintenance window, and certificates are renewed until then.
+            keep(
+                    cluster,
+                    before.filter(files -> TlsPods.needCertificates(context))
+                            .map(files -> files.isIssuedByOperator()
+                                    ? towards(own(cluster, before, context), cluster, before, context)
+                                    : files),
+                    context);
             return Optional.empty();
         }
         if (spec.get().getCertManager() != null) {
@@ -82,8 +91,28 @@ public class Certificates {
             String name = spec.get().getSecretRef().getName();
             return given(cluster, "spec.tls.secretRef", name, before, context);
         }
-        keep(cluster, Optional.of(own(cluster, before, context)), context);
+        keep(cluster, Optional.of(towards(own(cluster, before, context), cluster, before, context)), context);
         return Optional.empty();
+    }
+
+    /** Returns the next safe step from what pods have to {@code wanted}. */
+    private TlsFiles towards(
+            TlsFiles wanted, RedisCluster cluster, Optional<TlsFiles> before, Context<RedisCluster> context) {
+        return before.map(files -> trustChange(cluster)
+                        .next(
+                                files,
+                                wanted,
+                                // The operator's CA keeps renewing, and naming new pods, until it is replaced.
+                                () -> wanted.authorities().isEmpty() && files.isIssuedByOperator()
+                                        ? own(cluster, before, context)
+                                        : files.withIssuer(
+                                                wanted.authorities().or(files::authorities), files.client())))
+                .orElse(wanted);
+    }
+
+    private TrustChange trustChange(RedisCluster cluster) {
+        return new TrustChange(
+                observed.getOrDefault(cluster.getMetadata().getUid(), ObservedTrust.NOTHING), clock.instant(), notice);
     }
 
     /**
@@ -153,7 +182,9 @@ public class Certificates {
                         data(ClusterNames.certificateSecret(cluster), cluster, context),
                         data(ClusterNames.sentinelCertificateSecret(cluster), cluster, context),
                         data(ClusterNames.authoritySecret(cluster), cluster, context))
-                .map(found -> found.authorities().isPresent() ? found : last.orElse(found))
+                .map(found -> last.filter(files -> found.authorities().isEmpty())
+                        .map(files -> found.withIssuer(files.authorities(), files.client()))
+                        .orElse(found))
                 .or(() -> last);
     }
 
@@ -174,7 +205,13 @@ public class Certificates {
         // Clients trust it, also where somebody has deleted the certificates that it signed.
         Optional<Authorities> present = before.flatMap(TlsFiles::authorities)
                 .or(() -> Authorities.read(data(ClusterNames.authoritySecret(cluster), cluster, context)));
-        Authorities authorities = Authorities.current(present, name, asked, now, notice);
+        Authorities authorities = Authorities.current(
+                present,
+                name,
+                asked,
+                now,
+                notice,
+                before.map(trustChange(cluster)::mayUseNewCa).orElse(true));
         return new TlsFiles(
                 authorities.trusted(),
                 current(
@@ -222,62 +259,32 @@ public class Certificates {
     private Optional<BlockingError> given(
             RedisCluster cluster, String field, String name, Optional<TlsFiles> before, Context<RedisCluster> context) {
         Secret secret = secrets.get(cluster, name);
-        Optional<String> problem = problem(cluster, name, secret);
+        Optional<String> problem = CertificateSecret.problem(cluster, name, secret, before, clock.instant());
         if (problem.isPresent()) {
             return Optional.of(refuse(cluster, before, field + ": " + problem.get(), context));
         }
         KeyedCertificate certificate =
-                Authorities.keyed(secret.getData(), "tls").orElseThrow();
+                Authorities.keyed(secret.getData(), "tls").orElseThrow().normalized();
         String trusted = Authorities.text(secret.getData(), "ca.crt").orElseThrow();
-        keep(
-                cluster,
-                Optional.of(new TlsFiles(trusted, certificate, certificate, Optional.empty(), Optional.empty())),
-                context);
+        TlsFiles wanted = new TlsFiles(trusted, certificate, certificate, Optional.empty(), Optional.empty());
+        keep(cluster, Optional.of(towards(wanted, cluster, before, context)), context);
         return Optional.empty();
     }
 
-    private Optional<String> problem(RedisCluster cluster, String name, Secret secret) {
-        String namespace = cluster.getMetadata().getNamespace();
-        boolean requested = name.equals(CertificateRequest.name(cluster));
-        if (secret == null && requested) {
-            return Optional.of("cert-manager has issued no certificate yet; see why: kubectl describe certificate "
-                    + name + " -n " + namespace);
-        }
-        if (secret == null) {
-            return Optional.of("there is no Secret " + name + " in namespace " + namespace
-                    + "; create it with tls.crt, tls.key and ca.crt");
-        }
-        if (!UseConsent.isGiven(secret) && !(requested && CertificateRequest.made(secret))) {
-            return Optional.of("the Secret " + name + " does not allow that; somebody who may change it can: "
-                    + UseConsent.command("secret", name, namespace));
-        }
-        List<String> missing = List.of("tls.crt", "tls.key", "ca.crt").stream()
-                .filter(entry -> Authorities.text(secret.getData(), entry)
-                        .filter(text -> !text.isBlank())
-                        .isEmpty())
-                .toList();
-        if (!missing.isEmpty()) {
-            return Optional.of("the Secret " + name + " has no " + String.join(" and no ", missing) + "; add it");
-        }
-        return GivenCertificate.problem(
-                        Authorities.keyed(secret.getData(), "tls").orElseThrow(),
-                        Authorities.text(secret.getData(), "ca.crt").orElseThrow(),
-                        hosts(cluster),
-                        clock.instant())
-                .map(what -> "in the Secret " + name + " " + what);
+    /** Records what the pods have loaded, for the next reconciliation. */
+    public void observed(RedisCluster cluster, ObservedTrust trust) {
+        observed.put(cluster.getMetadata().getUid(), trust);
     }
 
-    /** By which Redtier's own library knows the nodes. */
-    private static List<String> hosts(RedisCluster cluster) {
-        String data = ClusterNames.host(cluster, ClusterNames.primary(cluster));
-        return ClusterSpec.hasSentinels(cluster)
-                ? List.of(data, ClusterNames.host(cluster, ClusterNames.sentinel(cluster)))
-                : List.of(data);
+    /** Returns when the first certificate expires that a pod was last seen to present. */
+    public Optional<Instant> firstExpiry(RedisCluster cluster) {
+        return trustChange(cluster).observed().firstExpiry();
     }
 
     /** To be called when a RedisCluster is deleted. */
     public void forget(RedisCluster cluster) {
         made.remove(cluster.getMetadata().getUid());
         requested.remove(cluster.getMetadata().getUid());
+        observed.remove(cluster.getMetadata().getUid());
     }
 }

@@ -18,6 +18,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * A certificate with its private key, both in PEM as in a Secret of the type {@code kubernetes.io/tls}. Immutable.
@@ -64,6 +65,13 @@ public record KeyedCertificate(String certificate, String key) {
         } catch (IOException e) {
             throw new IllegalArgumentException("not a private key in PEM", e);
         }
+    }
+
+    /** Returns the same with the key in PKCS#8, the one format that every consumer reads, and with a final line break. */
+    KeyedCertificate normalized() {
+        return new KeyedCertificate(
+                certificate.endsWith("\n") ? certificate : certificate + "\n",
+                Pem.write(new PemObject("PRIVATE KEY", privateKey().getEncoded())));
     }
 
     boolean isSignedBy(KeyedCertificate authority) {

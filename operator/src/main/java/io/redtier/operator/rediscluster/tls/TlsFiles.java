@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.tls;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,13 +16,65 @@ import java.util.TreeMap;
  * @param sentinels that of the sentinels
  * @param client the certificate that all clients show; empty when they need none, or bring their own
  * @param authorities those that the operator signs with; empty when the certificates are given
+ * @param trustChangedAt when a CA was last added, or started to sign; empty if that never happened
+ * @param awaitsTrust whether certificates of another CA wait until all pods trust it; not stored
  */
 public record TlsFiles(
         String trusted,
         KeyedCertificate nodes,
         KeyedCertificate sentinels,
         Optional<KeyedCertificate> client,
-        Optional<Authorities> authorities) {
+        Optional<Authorities> authorities,
+        Optional<Instant> trustChangedAt,
+        boolean awaitsTrust) {
+
+    private static final String CHANGED_AT = "trust-changed-at";
+
+    /** Files whose trust has never changed. */
+    TlsFiles(
+            String trusted,
+            KeyedCertificate nodes,
+            KeyedCertificate sentinels,
+            Optional<KeyedCertificate> client,
+            Optional<Authorities> authorities) {
+        this(trusted, nodes, sentinels, client, authorities, Optional.empty(), false);
+    }
+
+    TlsFiles withTrust(TrustBundle bundle, Optional<Instant> changedAt, boolean awaits) {
+        return new TlsFiles(bundle.pem(), nodes, sentinels, client, authorities, changedAt, awaits);
+    }
+
+    TlsFiles withIssuer(Optional<Authorities> issuer, Optional<KeyedCertificate> ofClients) {
+        return new TlsFiles(trusted, nodes, sentinels, ofClients, issuer, trustChangedAt, awaitsTrust);
+    }
+
+    /** Returns whether the operator has the key of the CA that signed the certificate of the nodes. */
+    boolean isIssuedByOperator() {
+        return authorities.filter(own -> nodes.isSignedBy(own.signing())).isPresent();
+    }
+
+    /** Returns a name for the set of trusted CAs; empty until it first changes, so that an operator upgrade changes no pod. */
+    public Optional<String> trustId() {
+        return trustChangedAt.map(at -> new TrustBundle(trusted).id());
+    }
+
+    /** Returns the name of a copy of ca.crt that data pods have exactly when they have the bundle {@code trustId}. */
+    public static String bundleFile(String trustId) {
+        return "ca-" + trustId + ".crt";
+    }
+
+    /** Returns why Redis would reject the certificate of the nodes; empty if it accepts it. */
+    public Optional<String> problem(Instant now) {
+        return authorities.isPresent() ? Optional.empty() : OpenSslRules.problem(nodes.certificate(), trusted, now);
+    }
+
+    private static Optional<Instant> instant(String text) {
+        try {
+            return Optional.of(Instant.parse(text));
+        } catch (DateTimeParseException e) {
+            return Optional.empty(); // the Secret was edited
+        }
+    }
 
     /** Reads them from the entries of their Secrets; empty unless there are certificates for both. */
     static Optional<TlsFiles> read(
@@ -32,12 +85,17 @@ public record TlsFiles(
                         certificate,
                         Authorities.keyed(sentinels, "tls").orElse(certificate),
                         Authorities.keyed(authority, "client"),
-                        Authorities.read(authority))));
+                        Authorities.read(authority),
+                        Authorities.text(nodes, CHANGED_AT).flatMap(TlsFiles::instant),
+                        false)));
     }
 
     /** Entries of the Secret for data pods, in Base64. */
     public Map<String, String> nodeData() {
-        return data(nodes);
+        Map<String, String> data = data(nodes);
+        trustChangedAt.ifPresent(at -> Authorities.put(data, CHANGED_AT, at.toString()));
+        trustId().ifPresent(id -> Authorities.put(data, bundleFile(id), trusted));
+        return data;
     }
 
     /** Entries of the Secret for sentinels, in Base64. */

@@ -64,7 +64,8 @@ public record TlsMove(boolean on, Optional<Instant> since) {
             step.setStep(wanted ? "Change all nodes to TLS" : "Change all nodes to connections without TLS");
             step.setReason(
                     "not before " + at.plus(notice).truncatedTo(ChronoUnit.SECONDS)
-                            + ", when every pod has its files; apps that read their binding only when they start need a restart then");
+                            + ", when every pod has its files; apps that read their binding only when they start need a restart then,"
+                            + " and apps that read the mounted binding cannot open connections until the kubelet updates it (up to two minutes)");
             return step;
         });
     }

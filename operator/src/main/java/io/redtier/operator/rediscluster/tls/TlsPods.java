@@ -13,7 +13,22 @@ public final class TlsPods {
     /** Volume of a pod with its certificate. */
     public static final String VOLUME = "tls";
 
+    /** On sentinel pods, which load their CAs only when they start: the {@link TlsFiles#trustId()} that they started with. */
+    public static final String TRUST = "redtier.io/trust-bundle";
+
     private TlsPods() {}
+
+    /** Returns the names of the sentinel pods that were created before the bundle {@code trustId}. */
+    public static List<String> sentinelsWithout(String trustId, Context<RedisCluster> context) {
+        return pods(Labels.SENTINEL, context).stream()
+                .map(Pod::getMetadata)
+                .filter(pod -> pod.getDeletionTimestamp() == null)
+                .filter(pod -> pod.getAnnotations() == null
+                        || !trustId.equals(pod.getAnnotations().get(TRUST)))
+                .map(pod -> pod.getName())
+                .sorted()
+                .toList();
+    }
 
     /** What there is, compared with what the spec wants. */
     public static TlsMove.Pods of(boolean wanted, boolean on, Context<RedisCluster> context) {

@@ -14,7 +14,7 @@ class AuthoritiesTest {
     private static final Duration NOTICE = Duration.ofMinutes(2);
 
     private static Authorities next(Authorities before, String asked, Duration later) {
-        return Authorities.current(Optional.ofNullable(before), "cache", asked, NOW.plus(later), NOTICE);
+        return Authorities.current(Optional.ofNullable(before), "cache", asked, NOW.plus(later), NOTICE, true);
     }
 
     @Test
@@ -29,6 +29,16 @@ class AuthoritiesTest {
                 .contains(first.signing().certificate())
                 .contains(announced.next().orElseThrow().certificate());
         assertThat(next(announced, "2026", asked.plusMinutes(1))).isEqualTo(announced);
+
+        assertThat(Authorities.current(
+                        Optional.of(announced),
+                        "cache",
+                        "2026",
+                        NOW.plus(asked).plus(Duration.ofDays(6)),
+                        NOTICE,
+                        false))
+                .as("a pod does not trust the new CA yet")
+                .isEqualTo(announced);
 
         Authorities changed = next(announced, "2026", asked.plusMinutes(2));
         assertThat(changed.signing()).isEqualTo(announced.next().orElseThrow());

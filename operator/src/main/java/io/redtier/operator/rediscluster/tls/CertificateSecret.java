@@ -1,0 +1,69 @@
+package io.redtier.operator.rediscluster.tls;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.UseConsent;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks the Secret with a certificate from a user or from cert-manager. Pure. */
+final class CertificateSecret {
+
+    private CertificateSecret() {}
+
+    /**
+     * Returns what is wrong with the Secret, with the remedy; empty if nothing is.
+     *
+     * @param secret null if it does not exist
+     * @param before what pods have
+     */
+    static Optional<String> problem(
+            RedisCluster cluster, String name, Secret secret, Optional<TlsFiles> before, Instant now) {
+        String namespace = cluster.getMetadata().getNamespace();
+        boolean requested = name.equals(CertificateRequest.name(cluster));
+        if (secret == null && requested) {
+            return Optional.of("cert-manager has issued no certificate yet; see why: kubectl describe certificate "
+                    + name + " -n " + namespace);
+        }
+        if (secret == null) {
+            return Optional.of("there is no Secret " + name + " in namespace " + namespace
+                    + "; create it with tls.crt, tls.key and ca.crt");
+        }
+        if (!UseConsent.isGiven(secret) && !(requested && CertificateRequest.made(secret))) {
+            return Optional.of("the Secret " + name + " does not allow that; somebody who may change it can: "
+                    + UseConsent.command("secret", name, namespace));
+        }
+        List<String> missing = List.of("tls.crt", "tls.key", "ca.crt").stream()
+                .filter(entry -> Authorities.text(secret.getData(), entry)
+                        .filter(text -> !text.isBlank())
+                        .isEmpty())
+                .toList();
+        if (!missing.isEmpty()) {
+            return Optional.of("the Secret " + name + " has no " + String.join(" and no ", missing) + "; add it");
+        }
+        KeyedCertificate given = Authorities.keyed(secret.getData(), "tls").orElseThrow();
+        String trusted = Authorities.text(secret.getData(), "ca.crt").orElseThrow();
+        return GivenCertificate.problem(given, trusted, hosts(cluster), now)
+                .or(() -> OpenSslRules.problem(given.certificate(), trusted, now)
+                        .filter(problem -> !isTolerated(given, before, now)))
+                .map(what -> "in the Secret " + name + " " + what);
+    }
+
+    /** Versions before 0.3 checked less. A certificate that they put into use stays, with a warning in CertificatesValid. */
+    private static boolean isTolerated(KeyedCertificate given, Optional<TlsFiles> before, Instant now) {
+        return before.filter(files -> files.nodes().x509().equals(given.x509()))
+                .flatMap(files -> files.problem(now))
+                .isPresent();
+    }
+
+    /** By which Redtier's own library knows the nodes. */
+    private static List<String> hosts(RedisCluster cluster) {
+        String data = ClusterNames.host(cluster, ClusterNames.primary(cluster));
+        return ClusterSpec.hasSentinels(cluster)
+                ? List.of(data, ClusterNames.host(cluster, ClusterNames.sentinel(cluster)))
+                : List.of(data);
+    }
+}

@@ -1,0 +1,59 @@
+package io.redtier.operator.rediscluster.tls;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The CAs that pods and clients trust: the content of ca.crt. Immutable.
+ *
+ * @param pem the certificates
+ */
+record TrustBundle(String pem) {
+
+    /** Returns this bundle followed by the CAs that only {@code other} has. */
+    TrustBundle with(TrustBundle other) {
+        List<X509Certificate> own = Pem.certificates(pem);
+        String added = Pem.certificates(other.pem).stream()
+                .filter(ca -> !own.contains(ca))
+                .map(Pem::write)
+                .collect(Collectors.joining());
+        return added.isEmpty() ? this : new TrustBundle(pem.stripTrailing() + "\n" + added);
+    }
+
+    boolean containsAll(TrustBundle other) {
+        return pem.equals(other.pem) || Pem.certificates(pem).containsAll(Pem.certificates(other.pem));
+    }
+
+    /** Returns a short name of this set of CAs that does not depend on their order. */
+    String id() {
+        String sorted = Pem.certificates(pem).stream()
+                .map(Pem::write)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining());
+        try {
+            return HexFormat.of()
+                    .formatHex(
+                            MessageDigest.getInstance("SHA-256").digest(sorted.getBytes(StandardCharsets.UTF_8)), 0, 8);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** Returns whether one CA of this bundle or of their chains has issued both certificates. */
+    boolean haveSameIssuer(KeyedCertificate one, KeyedCertificate other) {
+        X509Certificate first = one.x509();
+        X509Certificate second = other.x509();
+        return first.equals(second)
+                || Stream.of(pem, one.certificate(), other.certificate())
+                        .flatMap(text -> Pem.certificates(text).stream())
+                        .filter(ca -> !ca.equals(first) && !ca.equals(second))
+                        .anyMatch(ca -> Pem.isSigned(first, ca) && Pem.isSigned(second, ca));
+    }
+}
