@@ -194,5 +194,31 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- The same for the backups of every supported server. -->
+      <id>versions-with-sidecar</id>
+      <activation>
+        <property>
+          <name>versions</name>
+          <value>all</value>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Not on the class path: tests run what that module packages. -->
+        <dependency>
+          <groupId>io.redtier</groupId>
+          <artifactId>redtier-sidecar</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

@@ -31,6 +31,7 @@ final class Arena implements AutoCloseable {
     private Arena() {
         var settings = EmbeddedCluster.builder()
                 .crds(Path.of("../crds"))
+                .images(Path.of("src/test/resources/images.json"))
                 .nodes(3)
                 .zones("a", "b", "c")
                 .nodeGrace(NODE_GRACE)

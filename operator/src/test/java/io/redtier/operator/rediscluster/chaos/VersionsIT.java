@@ -1,8 +1,11 @@
 package io.redtier.operator.rediscluster.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.crds.backup.BackupPhase;
+import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.ServerLine;
@@ -20,7 +23,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import redis.clients.jedis.Jedis;
 
 /**
  * Each supported server in each mode, while clients write: it takes the place of the line before it, is scaled, and survives the loss of its
@@ -74,6 +79,44 @@ class VersionsIT {
             Result scaled = mode == Mode.Standalone ? null : scaled(shop, mode, spec);
             Result killed = CrashChaosIT.killPrimary(arena, shop, mode);
             record(VersionsTable.Line.of(server, Mode.primary(shop).getVersion(), mode, upgraded, scaled, killed));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(ServerLine.class)
+    void backsUpAndRestoresEveryDataType(ServerLine server) {
+        server.assumeHere();
+        String name = "backup-" + server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
+        String spec = Mode.Standalone.inMemory().replace("version: \"7.0\"", "image: \"" + server.image() + "\"");
+        try (ClusterUnderTest shop = arena.shop(name, Mode.Standalone, spec)) {
+            shop.awaitHealthy();
+            try (Jedis jedis = shop.connect("shop")) {
+                EveryDataType.write(jedis, server);
+            }
+            shop.client().resourceList("""
+                    apiVersion: v1
+                    kind: PersistentVolumeClaim
+                    metadata: {name: backups, labels: {redtier.io/use: allowed}}
+                    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                    ---
+                    apiVersion: redtier.io/v1alpha1
+                    kind: RedisBackup
+                    metadata: {name: one}
+                    spec: {clusterRef: {name: shop}, destination: {pvc: {claimName: backups}}}
+                    """).inNamespace(shop.namespace()).create();
+            await("the backup succeeds").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.client()
+                            .resources(RedisBackup.class)
+                            .inNamespace(shop.namespace())
+                            .withName("one")
+                            .get()
+                            .getStatus())
+                    .hasFieldOrPropertyWithValue("phase", BackupPhase.Succeeded));
+        }
+        try (ClusterUnderTest copy = arena.shop(name, Mode.Standalone, spec + "restoreFrom: {backup: one}\n")) {
+            copy.awaitCondition("Restored", "True", "Restored");
+            try (Jedis jedis = copy.connect("shop")) {
+                EveryDataType.assertPresent(jedis, server);
+            }
         }
     }
 
