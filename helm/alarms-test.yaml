@@ -87,6 +87,8 @@ tests:
       - {series: 'redtier_operator_acting', values: '1x60'}
       - {series: 'redtier_rediscluster_ready{namespace="bad", name="shop"}', values: '0x60'}
       - {series: 'redtier_rediscluster_ready{namespace="good", name="shop"}', values: '1x28 0x2 1x30'}
+      - {series: 'redtier_rediscluster_failover_unavailable{namespace="bad", name="shop"}', values: '1x60'}
+      - {series: 'redtier_rediscluster_failover_unavailable{namespace="good", name="shop"}', values: '0x28 1x2 0x30'}
       - {series: 'redtier_rediscluster_uncovered_slots{namespace="bad", name="shop"}', values: '5461x60'}
       - {series: 'redtier_rediscluster_uncovered_slots{namespace="good", name="shop"}', values: '0x60'}
       - {series: 'redtier_rediscluster_pod_ready{namespace="bad", name="shop", pod="shop-1"}', values: '0x60'}
@@ -115,6 +117,7 @@ tests:
           - {labels: '{alertname="RedisCertificateExpiring", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisNotWritable", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisReplicationBroken", namespace="bad", rediscluster="shop"}', value: 1}
+          - {labels: '{alertname="RedisSentinelQuorumLost", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisSlotsUncovered", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedtierLimitsFailingOpen", namespace="bad"}', value: 1}
           - {labels: '{alertname="RedtierPolicyNotEnforced", namespace="bad", rediscluster="shop"}', value: 1}

@@ -129,6 +129,14 @@ groups:
           summary: A copy of the data is missing
           description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} does not run, or is not in sync with its primary.
           runbook_url: docs/runbooks.md#redisreplicationbroken
+      - alert: RedisSentinelQuorumLost
+        expr: redtier_rediscluster_failover_unavailable > 0
+        for: 5m
+        labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: Automatic failover does not work
+          description: Too few sentinels of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} can reach the primary. If the primary fails, no replica is promoted.
+          runbook_url: docs/runbooks.md#redissentinelquorumlost
       - alert: RedisFailover
         # An operator that has just taken over counts from 0, and its first figure may include a failover. One that Prometheus
         # did not see 15 minutes ago may have counted long before that.

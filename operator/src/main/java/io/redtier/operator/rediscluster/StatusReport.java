@@ -136,6 +136,7 @@ public class StatusReport {
                 .isPresent()) {
             metrics.primaryChanged(cluster);
         }
+        topology.updateFailover(cluster, found.observation().quorum().problem().isPresent());
         topology.update(
                 cluster,
                 status,

@@ -44,6 +44,13 @@ public class TopologyMetrics {
                 .collect(Collectors.toMap(NodeStatus::getPod, node -> Boolean.TRUE.equals(node.getReady()))));
     }
 
+    /** Records whether the sentinels are unable to replace the primary. */
+    void updateFailover(RedisCluster cluster, boolean unavailable) {
+        meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)))
+                .noFailover
+                .set(unavailable ? 1 : 0);
+    }
+
     /** Nobody misses slots before the RedisCluster has been complete for the first time. */
     private static int uncoveredSlots(RedisClusterStatus now) {
         return now.getSlotsAssigned() == null || ClusterConditions.isForming(now)
@@ -69,6 +76,8 @@ public class TopologyMetrics {
     private static final class Meters {
         private final AtomicInteger uncovered = new AtomicInteger();
         private final Gauge uncoveredSlots;
+        private final AtomicInteger noFailover = new AtomicInteger();
+        private final Gauge failoverUnavailable;
         private final UnplannedFailovers unplanned = new UnplannedFailovers();
         private final Counter failovers;
         private final MultiGauge pods;
@@ -77,6 +86,11 @@ public class TopologyMetrics {
         Meters(MeterRegistry registry, Tags tags) {
             uncoveredSlots = Gauge.builder("redtier.rediscluster.uncovered.slots", uncovered, AtomicInteger::get)
                     .description("slots that nobody serves; mode Cluster")
+                    .tags(tags)
+                    .register(registry);
+            failoverUnavailable = Gauge.builder(
+                            "redtier.rediscluster.failover.unavailable", noFailover, AtomicInteger::get)
+                    .description("1 while too few sentinels work to replace the primary, else 0")
                     .tags(tags)
                     .register(registry);
             failovers = Counter.builder("redtier.rediscluster.unplanned.failovers")
@@ -102,7 +116,7 @@ public class TopologyMetrics {
 
         void remove(MeterRegistry registry) {
             showPods(Map.of());
-            List.of(uncoveredSlots, failovers).forEach(registry::remove);
+            List.of(uncoveredSlots, failoverUnavailable, failovers).forEach(registry::remove);
         }
     }
 }

@@ -35,6 +35,15 @@ class TopologyMetricsTest {
     }
 
     @Test
+    void showsWhetherSentinelsCanFailOver() {
+        metrics.updateFailover(shop, true);
+        assertThat(gauge("failover.unavailable")).isEqualTo(1);
+
+        metrics.updateFailover(shop, false);
+        assertThat(gauge("failover.unavailable")).isZero();
+    }
+
+    @Test
     void showsThePodsThatThereAre() {
         metrics.update(
                 shop, status("Serving", null, pod("shop-0", true), pod("shop-1", false)), Set.of(), Instant.EPOCH);
