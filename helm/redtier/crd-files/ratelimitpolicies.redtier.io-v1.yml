@@ -561,9 +561,10 @@ spec:
                 description: 'Conditions: Accepted, Enforced; NotIntercepted while
                   requests reach a workload past the sidecar that its pods ask for;
                   ResponsesNotCached if sidecars do not cache answers to requests
-                  with cookies, and the policy does not say whether they should; Suspended
-                  while spec.suspend is true; CachesNotEmptied while what the annotation
-                  redtier.io/empty asks for can''t be done.'
+                  with cookies, and the policy does not say whether they should; ValuesNotCached
+                  while applications report values or keys that they cannot cache;
+                  Suspended while spec.suspend is true; CachesNotEmptied while what
+                  the annotation redtier.io/empty asks for can''t be done.'
                 items:
                   properties:
                     lastTransitionTime:
