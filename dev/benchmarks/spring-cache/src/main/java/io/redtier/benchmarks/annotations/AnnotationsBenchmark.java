@@ -12,6 +12,8 @@ import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -29,6 +31,9 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
     private static final String REDTIER = "@Cacheable, Redtier";
     private static final String SPRING = "@Cacheable, Spring Data Redis";
     private static final int STARTS = 7;
+    /** As many as {@link Operation} chooses from. */
+    private static final int KEYS = 10_000;
+
     private static final int GRAPH_THREADS = 16;
     private static final double GOAL = 1.5;
 
@@ -96,12 +101,17 @@ public final class AnnotationsBenchmark implements Callable<Integer> {
 
     private static Operation orders(ConfigurableApplicationContext application) {
         Items items = application.getBean(Items.class);
-        return random -> items.order(Integer.toString(random));
+        IntConsumer call = key -> items.order(Integer.toString(key));
+        // With an empty cache, short rounds would measure mostly misses.
+        IntStream.range(0, KEYS).forEach(call);
+        return call::accept;
     }
 
     private static Operation annotated(ConfigurableApplicationContext application) {
         Items items = application.getBean(Items.class);
-        return random -> items.find(Integer.toString(random));
+        IntConsumer call = key -> items.find(Integer.toString(key));
+        IntStream.range(0, KEYS).forEach(call);
+        return call::accept;
     }
 
     /** @param redtier null: with Spring Data Redis */
