@@ -134,11 +134,21 @@ public final class BackupJob {
 
     /** Returns the resources of a data pod with disk space for one snapshot, which is rarely larger than its data in memory. */
     static ResourceRequirements withRoomFor(long bytes, ResourceRequirements redis) {
-        Quantity room = new Quantity((bytes + bytes / 4 + DISK_MARGIN) / (1 << 20) + "Mi");
+        long mebibytes = (bytes + bytes / 4 + DISK_MARGIN) / (1 << 20);
+        Quantity room = new Quantity(mebibytes + "Mi");
         ResourceRequirements base = redis == null ? new ResourceRequirements() : redis;
+        if (base.getRequests() != null && base.getRequests().containsKey(DISK)) {
+            return base;
+        }
         ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(base).addToRequests(DISK, room);
         Quantity limit = base.getLimits() == null ? null : base.getLimits().get(DISK);
-        return (limit != null && limit.compareTo(room) < 0 ? resources.addToLimits(DISK, room) : resources).build();
+        if (limit == null) {
+            // Otherwise a LimitRange could add a default limit below the request, which makes the pod invalid.
+            return resources
+                    .addToLimits(DISK, new Quantity(2 * mebibytes + "Mi"))
+                    .build();
+        }
+        return (limit.compareTo(room) < 0 ? resources.addToLimits(DISK, room) : resources).build();
     }
 
     /** @param dataBytes of the largest shard; empty if that is unknown */

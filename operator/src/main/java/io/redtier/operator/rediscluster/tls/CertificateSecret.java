@@ -48,15 +48,18 @@ final class CertificateSecret {
         String trusted = Authorities.text(secret.getData(), "ca.crt").orElseThrow();
         return GivenCertificate.problem(given, trusted, hosts(cluster), now)
                 .or(() -> OpenSslRules.problem(given.certificate(), trusted, now)
-                        .filter(problem -> !isTolerated(given, before, now)))
+                        .filter(problem -> !isTolerated(given, problem, before, now)))
                 .map(what -> "in the Secret " + name + " " + what);
     }
 
-    /** Versions before 0.3 checked less. A certificate that they put into use stays, with a warning in CertificatesValid. */
-    private static boolean isTolerated(KeyedCertificate given, Optional<TlsFiles> before, Instant now) {
+    /** Versions before 0.3 checked less. A certificate that they put into use stays, and so do renewals with the same problem, with a warning in CertificatesValid. */
+    private static boolean isTolerated(KeyedCertificate given, String problem, Optional<TlsFiles> before, Instant now) {
         return before.filter(files -> files.nodes().x509().equals(given.x509()))
-                .flatMap(files -> files.problem(now))
-                .isPresent();
+                        .flatMap(files -> files.problem(now))
+                        .isPresent()
+                || before.flatMap(files -> OpenSslRules.problem(files.nodes().certificate(), files.trusted(), now))
+                        .filter(problem::equals)
+                        .isPresent();
     }
 
     /** By which Redtier's own library knows the nodes. */

@@ -42,8 +42,7 @@ final class OpenSslRules {
     }
 
     /** Returns the certificate and its issuers as far as they are known. As in OpenSSL, trusted and valid issuers come first. */
-    private static List<X509Certificate> chain(
-            List<X509Certificate> presented, List<X509Certificate> trusted, Instant now) {
+    static List<X509Certificate> chain(List<X509Certificate> presented, List<X509Certificate> trusted, Instant now) {
         List<X509Certificate> chain = new ArrayList<>();
         Optional<X509Certificate> next = Optional.of(presented.get(0));
         while (next.isPresent()) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ record TrustBundle(String pem) {
         }
     }
 
-    /** Returns whether one CA of this bundle or of their chains has issued both certificates. */
+    /** Returns whether one CA has issued both certificates, directly or through intermediate CAs that they present. */
     boolean haveSameIssuer(KeyedCertificate one, KeyedCertificate other) {
         X509Certificate first = one.x509();
         X509Certificate second = other.x509();
@@ -54,6 +55,12 @@ record TrustBundle(String pem) {
                 || Stream.of(pem, one.certificate(), other.certificate())
                         .flatMap(text -> Pem.certificates(text).stream())
                         .filter(ca -> !ca.equals(first) && !ca.equals(second))
-                        .anyMatch(ca -> Pem.isSigned(first, ca) && Pem.isSigned(second, ca));
+                        .anyMatch(ca -> leadsTo(one, ca) && leadsTo(other, ca));
+    }
+
+    /** An intermediate CA that is only in ca.crt does not count: pods must get it before they can verify the chain. */
+    private static boolean leadsTo(KeyedCertificate presented, X509Certificate ca) {
+        return OpenSslRules.chain(Pem.certificates(presented.certificate()), List.of(), Instant.EPOCH).stream()
+                .anyMatch(link -> Pem.isSigned(link, ca));
     }
 }

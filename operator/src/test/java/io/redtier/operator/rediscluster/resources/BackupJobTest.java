@@ -28,6 +28,10 @@ class BackupJobTest {
                 .containsEntry("cpu", new Quantity("1"))
                 .containsEntry("ephemeral-storage", new Quantity("5184Mi"));
         assertThat(verifier.getLimits()).containsEntry("ephemeral-storage", new Quantity("5184Mi"));
-        assertThat(BackupJob.withRoomFor(1, null).getLimits()).isEmpty();
+        assertThat(BackupJob.withRoomFor(1, null).getLimits())
+                .containsEntry("ephemeral-storage", new Quantity("128Mi"));
+        assertThat(BackupJob.withRoomFor(1L << 40, verifier))
+                .as("an explicit request stays")
+                .isEqualTo(verifier);
     }
 }

@@ -3,6 +3,10 @@ package io.redtier.operator.rediscluster.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.runtime.tls.PemContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +49,7 @@ class OpenSslRulesIT {
         sign("elliptic", "sec1", "root", BOTH);
         sign("indirect", "rsa", "issuing", BOTH);
         sign("by-web", "rsa", "web", BOTH);
+        sign("by-web-renewed", "rsa", "web", BOTH);
         sign("client", "rsa", "root", "extendedKeyUsage=clientAuth");
         sign("any", "rsa", "root", "extendedKeyUsage=anyExtendedKeyUsage");
         sign("weak", "weak", "root", BOTH);
@@ -80,6 +87,43 @@ class OpenSslRulesIT {
         } else {
             assertThat(found.orElseThrow()).contains(problem);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"indirect issuing, true", "indirect, false", "self, false"})
+    void anotherIntermediateCaUnderTheSameRootNeedsNoChangeOfTrust(String next, boolean same) throws IOException {
+        assertThat(new TrustBundle(read("root issuing")).haveSameIssuer(keyed("by-web web"), keyed(next)))
+                .isEqualTo(same);
+    }
+
+    @Test
+    void aCertificateInUseCanBeRenewedWithTheSameFlaw() throws IOException {
+        RedisCluster cluster = Serialization.unmarshal(
+                "metadata: {name: shop, namespace: shop}\nspec: {mode: Standalone}", RedisCluster.class);
+        KeyedCertificate renewed = keyed("by-web-renewed web");
+        Secret secret = new SecretBuilder()
+                .withNewMetadata()
+                .addToLabels("redtier.io/use", "allowed")
+                .endMetadata()
+                .addToData("tls.crt", encoded(renewed.certificate()))
+                .addToData("tls.key", encoded(renewed.key()))
+                .addToData("ca.crt", encoded(read("root")))
+                .build();
+        TlsFiles inUse = new TlsFiles(
+                read("root"), keyed("by-web web"), keyed("by-web web"), Optional.empty(), Optional.empty());
+
+        assertThat(CertificateSecret.problem(cluster, "given", secret, Optional.of(inUse), Instant.now()))
+                .isEmpty();
+        assertThat(CertificateSecret.problem(cluster, "given", secret, Optional.empty(), Instant.now()))
+                .hasValueSatisfying(problem -> assertThat(problem).contains("lacks an extended key usage"));
+    }
+
+    private static KeyedCertificate keyed(String certificates) throws IOException {
+        return new KeyedCertificate(read(certificates), Files.readString(directory.resolve("rsa.key")));
+    }
+
+    private static String encoded(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Backups read the normalized key, and clients of an ExternalRedis the original one. */
