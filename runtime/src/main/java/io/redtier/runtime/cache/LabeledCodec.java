@@ -19,6 +19,9 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
     /** Each of these stands for two bits of the label. */
     private static final byte[] DIGITS = {' ', '\t', '\n', '\r'};
 
+    /** By character, -1 for all others. A switch would mispredict on the random digits of each hit. */
+    private static final byte[] VALUES = digitValues();
+
     private static final int DIGITS_PER_BYTE = 4;
     private static final int HEADER = EntryMetadata.LENGTH + 2;
     private static final JsonFactory JSON = new JsonFactory();
@@ -143,19 +146,25 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
     /** A line break that another client's JSON encoder appends is too short to be a byte of a label. */
     private static byte[] label(byte[] stored, int start) {
         byte[] label = new byte[(stored.length - start) / DIGITS_PER_BYTE];
-        for (int i = 0; i < label.length * DIGITS_PER_BYTE; i++) {
-            label[i / DIGITS_PER_BYTE] |= (byte) (digit(stored[start + i]) << 2 * (i % DIGITS_PER_BYTE));
+        for (int i = 0, at = start; i < label.length; i++, at += DIGITS_PER_BYTE) {
+            label[i] = (byte) (digit(stored[at])
+                    | digit(stored[at + 1]) << 2
+                    | digit(stored[at + 2]) << 4
+                    | digit(stored[at + 3]) << 6);
         }
         return label;
     }
 
     private static int digit(byte character) {
-        return switch (character) {
-            case ' ' -> 0;
-            case '\t' -> 1;
-            case '\n' -> 2;
-            case '\r' -> 3;
-            default -> -1;
-        };
+        return VALUES[Byte.toUnsignedInt(character)];
+    }
+
+    private static byte[] digitValues() {
+        byte[] values = new byte[1 << Byte.SIZE];
+        Arrays.fill(values, (byte) -1);
+        for (byte digit = 0; digit < DIGITS.length; digit++) {
+            values[DIGITS[digit]] = digit;
+        }
+        return values;
     }
 }
