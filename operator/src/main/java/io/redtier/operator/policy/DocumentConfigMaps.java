@@ -20,7 +20,7 @@ final class DocumentConfigMaps {
 
     /** The document as it was written last, unless there is none that can be read. */
     Optional<Published> published(Workload workload) {
-        return PublishedState.publishedIn(find(workload));
+        return PublishedDocuments.publishedIn(find(workload));
     }
 
     /** Writes what differs. Returns whether the document is of another generation than the one before. */
@@ -31,7 +31,7 @@ final class DocumentConfigMaps {
             return false;
         }
         watch.configMaps().apply(desired);
-        return PublishedState.publishedIn(before).map(Published::generation).orElse(0L) != document.generation();
+        return PublishedDocuments.publishedIn(before).map(Published::generation).orElse(0L) != document.generation();
     }
 
     void delete(Workload workload) {

@@ -62,7 +62,7 @@ final class DocumentWriter {
         Map<ClusterId, String> stillSuspended = new TreeMap<>();
         PolicyDocument content =
                 suspended.emptyOnChange(state.document(), resolution.document().orElseThrow(), stillSuspended);
-        Set<ClusterId> named = PublishedState.clusters(content);
+        Set<ClusterId> named = PublishedDocuments.clusters(content);
         // One that has appeared since then may be in the document without a right to it.
         ClusterEndpoints.Known known = endpoints.find(named, inputs.clusters()::containsKey);
         Map<ClusterId, String> problems = new TreeMap<>(known.problems());

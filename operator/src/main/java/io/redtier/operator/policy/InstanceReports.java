@@ -77,7 +77,7 @@ public class InstanceReports {
     }
 
     private InstanceReportCache ask(PublishResult result, PolicyDocument document, InstanceReportCache last) {
-        Set<ClusterId> clusters = PublishedState.clusters(document);
+        Set<ClusterId> clusters = PublishedDocuments.clusters(document);
         quota.keepOnly(result.workload(), clusters);
         Set<ClusterId> reachable = new TreeSet<>(clusters);
         reachable.removeAll(result.problems().keySet());

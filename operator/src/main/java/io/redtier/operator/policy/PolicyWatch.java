@@ -12,7 +12,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.externalredis.ExternalAccess;
 import io.redtier.operator.policy.Informers.WatchedObjects;
-import io.redtier.operator.policy.PublishedState.Recalled;
+import io.redtier.operator.policy.PublishedDocuments.Recalled;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.KeyPrefixOwnership;
 import io.redtier.operator.policy.rules.NamespaceQuota;
@@ -157,7 +157,7 @@ public class PolicyWatch {
                 // Those without a policy, too: their instances use the keys until the document is withdrawn.
                 .forEach(workload -> keyPrefixOwnership.recall(
                         workload,
-                        PublishedState.load(workload, this)
+                        PublishedDocuments.load(workload, this)
                                 .map(Recalled::claims)
                                 .orElse(Set.of())));
         complete = true;

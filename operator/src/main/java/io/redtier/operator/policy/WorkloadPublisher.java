@@ -160,7 +160,7 @@ public class WorkloadPublisher {
                 mirror,
                 new WorkloadUsers(workload, watch, clock, settings.moveGrace()),
                 new DocumentSigner(workload, bindings.secret(workload)));
-        PublishedState.load(workload, watch).ifPresent(state::recall);
+        PublishedDocuments.load(workload, watch).ifPresent(state::recall);
         return state;
     }
 

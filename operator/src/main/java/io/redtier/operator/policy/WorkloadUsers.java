@@ -129,7 +129,7 @@ final class WorkloadUsers {
      * @param now the document with that generation; null if there is none any more
      */
     void release(PolicyDocument before, PolicyDocument now, long generation, WorkloadInputs inputs) {
-        Set<ClusterId> needed = now == null ? Set.of() : PublishedState.clusters(now);
+        Set<ClusterId> needed = now == null ? Set.of() : PublishedDocuments.clusters(now);
         Set<String> policies = now == null ? Set.of() : policies(now);
         present().stream().filter(id -> !needed.contains(id)).forEach(id -> {
             boolean admitted = watch.cluster(id)

@@ -35,6 +35,7 @@ import io.redtier.operator.rediscluster.resources.ClientSecret;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.DisruptionBudgets;
 import io.redtier.operator.rediscluster.resources.ExporterStatefulSet;
+import io.redtier.operator.rediscluster.resources.ExternalDisruptionBudget;
 import io.redtier.operator.rediscluster.resources.ExternalGateway;
 import io.redtier.operator.rediscluster.resources.ExternalNetworkPolicy;
 import io.redtier.operator.rediscluster.resources.ExternalSecret;
@@ -132,7 +133,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
                     useEventSourceWithName = Informers.NETWORK_POLICIES,
                     reconcilePrecondition = Preconditions.LetsClientsIn.class),
             @Dependent(
-                    type = DisruptionBudgets.ExternalDisruptionBudget.class,
+                    type = ExternalDisruptionBudget.class,
                     useEventSourceWithName = Informers.DISRUPTION_BUDGETS,
                     reconcilePrecondition = Preconditions.ManagesExternalDisruptionBudget.class),
             @Dependent(

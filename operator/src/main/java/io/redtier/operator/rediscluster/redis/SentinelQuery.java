@@ -26,6 +26,12 @@ import redis.clients.jedis.util.SafeEncoder;
  */
 record SentinelQuery(Info info, Optional<Watch> watch) {
 
+    /** Sentinel passes over a replica that it has not heard from for three of its rounds of INFO. */
+    private static final long STALE_MILLIS = 30_000;
+
+    /** And over one that has not answered five of its PINGs. */
+    private static final long SILENT_MILLIS = 5_000;
+
     /** @param readings takes what it says of its users, if it is the pod */
     static SentinelQuery of(Jedis jedis, PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
         String name = credentials.clusterName();
@@ -77,8 +83,16 @@ record SentinelQuery(Info info, Optional<Watch> watch) {
                 number(fields, "s-down-time"),
                 addresses(known(sentinels)),
                 addresses(known(replicas)),
-                addresses(
-                        known(replicas).filter(replica -> !info.isTilted()).filter(SwitchoverExecutor::isCandidate))));
+                addresses(known(replicas).filter(replica -> !info.isTilted()).filter(SentinelQuery::isCandidate))));
+    }
+
+    /** Whether a sentinel that says this of a replica would promote it. */
+    static boolean isCandidate(Map<String, String> replica) {
+        return "slave".equals(replica.get("flags"))
+                && "ok".equals(replica.get("master-link-status"))
+                && !"0".equals(replica.get("slave-priority"))
+                && Long.parseLong(replica.getOrDefault("info-refresh", "0")) < STALE_MILLIS
+                && Long.parseLong(replica.getOrDefault("last-ok-ping-reply", "0")) < SILENT_MILLIS;
     }
 
     private static Stream<Map<String, String>> known(Response<Object> reply) {

@@ -6,7 +6,6 @@ import io.redtier.operator.rediscluster.plan.Switchover;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,12 +41,6 @@ public class SwitchoverExecutor {
      * For so long nothing has to happen before it counts as given up: an order that was not answered may be read late.
      */
     private static final Duration IDLE = Duration.ofSeconds(1);
-
-    /** Sentinel passes over a replica that it has not heard from for three of its rounds of INFO. */
-    private static final long STALE_MILLIS = 30_000;
-
-    /** And over one that has not answered five of its PINGs. */
-    private static final long SILENT_MILLIS = 5_000;
 
     private static final Pattern REPLICA = Pattern.compile("(?m)^slave\\d+:ip=([^,]*),.*state=online,offset=(\\d+),");
 
@@ -143,19 +136,10 @@ public class SwitchoverExecutor {
         Set<String> wanted = step.replicas().stream().map(NodeView::ip).collect(Collectors.toSet());
         boolean found = sentinel.sentinelReplicas(credentials.clusterName()).stream()
                 .filter(replica -> wanted.contains(replica.get("ip")))
-                .anyMatch(SwitchoverExecutor::isCandidate);
+                .anyMatch(SentinelQuery::isCandidate);
         if (!found) {
             throw new JedisDataException(step.sentinel().pod() + " knows no replica yet that it would promote");
         }
-    }
-
-    /** Whether a sentinel that says this of a replica would promote it. */
-    static boolean isCandidate(Map<String, String> replica) {
-        return "slave".equals(replica.get("flags"))
-                && "ok".equals(replica.get("master-link-status"))
-                && !"0".equals(replica.get("slave-priority"))
-                && Long.parseLong(replica.getOrDefault("info-refresh", "0")) < STALE_MILLIS
-                && Long.parseLong(replica.getOrDefault("last-ok-ping-reply", "0")) < SILENT_MILLIS;
     }
 
     private static void catchUp(Jedis primary, List<NodeView> replicas) {

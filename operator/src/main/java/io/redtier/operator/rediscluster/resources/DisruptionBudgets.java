@@ -48,28 +48,8 @@ public final class DisruptionBudgets {
         }
     }
 
-    /** PodDisruptionBudget of the gateway for clients outside Kubernetes: one at a time. */
-    @KubernetesDependent
-    public static class ExternalDisruptionBudget extends SpecifiedResource<PodDisruptionBudget> {
-
-        public ExternalDisruptionBudget() {
-            super(PodDisruptionBudget.class, ClusterNames::external, ExternalDisruptionBudget::desired);
-        }
-
-        public static PodDisruptionBudget desired(RedisCluster cluster) {
-            return new PodDisruptionBudgetBuilder(
-                            budget(cluster, ClusterNames.external(cluster), ExternalGateway.COMPONENT, 1))
-                    .editSpec()
-                    .withNewSelector()
-                    .withMatchLabels(ExternalGateway.selector(cluster))
-                    .endSelector()
-                    .endSpec()
-                    .build();
-        }
-    }
-
     /** A sentinel that has nothing to watch may always be evicted. */
-    private static PodDisruptionBudget budget(RedisCluster cluster, String name, String component, int maxUnavailable) {
+    static PodDisruptionBudget budget(RedisCluster cluster, String name, String component, int maxUnavailable) {
         return new PodDisruptionBudgetBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, name, component))
                 .withNewSpec()

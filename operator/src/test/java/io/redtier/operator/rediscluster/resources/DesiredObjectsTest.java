@@ -15,7 +15,6 @@ import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.resources.BindingSecret.Login;
-import io.redtier.operator.rediscluster.resources.DisruptionBudgets.ExternalDisruptionBudget;
 import io.redtier.operator.rediscluster.resources.DisruptionBudgets.RedisDisruptionBudget;
 import io.redtier.operator.rediscluster.resources.DisruptionBudgets.SentinelDisruptionBudget;
 import io.redtier.operator.rediscluster.resources.ExternalPorts.ExternalPort;
