@@ -20,7 +20,7 @@ class ArchitectureTest {
     private static final String[] PLANNERS = {
         "io.redtier.operator.rediscluster.plan",
         "io.redtier.operator.rediscluster.sentinel",
-        "io.redtier.operator.rediscluster.cluster"
+        "io.redtier.operator.rediscluster.sharding"
     };
 
     @ArchTest
@@ -38,7 +38,7 @@ class ArchitectureTest {
                             "java.nio.charset..",
                             "io.redtier.operator.rediscluster.plan",
                             "io.redtier.operator.rediscluster.sentinel",
-                            "io.redtier.operator.rediscluster.cluster")
+                            "io.redtier.operator.rediscluster.sharding")
                     .and(not(belongToAnyOf(Labels.class)))
                     .and(not(describe("an array", JavaClass::isArray)))
                     .and(not(describe("primitive", JavaClass::isPrimitive))));

@@ -5,7 +5,6 @@ import static io.redtier.operator.status.StatusCondition.isFalse;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.redtier.crds.backup.BackupPhase;
-import io.redtier.operator.rediscluster.resources.BackupJob;
 import io.redtier.operator.status.StatusCondition;
 import java.util.List;
 import java.util.Optional;

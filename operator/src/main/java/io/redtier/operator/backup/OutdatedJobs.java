@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.resources.BackupJob;
 import java.time.Instant;
 import java.util.Optional;
 

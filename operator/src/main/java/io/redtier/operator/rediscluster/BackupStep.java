@@ -3,7 +3,9 @@ package io.redtier.operator.rediscluster;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.backup.BackupSchedule;
-import io.redtier.operator.rediscluster.StatusReport.StatusContext;
+import io.redtier.operator.backup.RestoreReconciler;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
 import io.redtier.operator.webhook.InjectionSettings;
 import java.time.Clock;
 
@@ -11,12 +13,12 @@ import java.time.Clock;
 final class BackupStep {
 
     private final BackupSchedule schedule;
-    private final Restoring restoring;
+    private final RestoreReconciler restoring;
 
     /** @param images where the program comes from that stores backups and gives them back */
     BackupStep(InjectionSettings images, Clock clock) {
         this.schedule = new BackupSchedule(clock);
-        this.restoring = new Restoring(images, clock);
+        this.restoring = new RestoreReconciler(images, clock);
     }
 
     /** @return {@code more} with what there is of backups */

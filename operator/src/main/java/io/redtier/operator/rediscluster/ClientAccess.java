@@ -16,7 +16,7 @@ import java.util.Optional;
  * Checks that clients reach the primary by the binding Secret: that it and the Service exist, and that the Service
  * selects the primary. Known from what is watched anyway; EndpointSlices follow the labels within a moment. Pure.
  */
-final class ClientAccess {
+public final class ClientAccess {
 
     /** Neither is there, and nothing says why: it is paused, or was deleted a moment ago. */
     static final String MISSING = "ServiceMissing";
@@ -29,7 +29,7 @@ final class ClientAccess {
      * @param bound whether there is a binding Secret
      * @param error what kept the spec from being applied, which is then why something is missing
      */
-    static Optional<BlockingError> missing(
+    public static Optional<BlockingError> missing(
             RedisCluster cluster, Collection<Service> services, boolean bound, Optional<BlockingError> error) {
         String service = ClusterNames.primary(cluster);
         boolean there = services.stream()

@@ -2,9 +2,12 @@ package io.redtier.operator.rediscluster;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ConfigReconciliation;
+import io.redtier.operator.rediscluster.observation.ObservationStep;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.resources.ImageSource;
 import io.redtier.operator.rediscluster.resources.PodTemplates;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.rediscluster.observation.BlockingErrors;
+import io.redtier.operator.rediscluster.observation.ClusterState;
 import java.time.Duration;
 
 /**

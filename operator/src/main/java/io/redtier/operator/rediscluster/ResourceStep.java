@@ -3,16 +3,23 @@ package io.redtier.operator.rediscluster;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.AppliedInputs.Inputs;
-import io.redtier.operator.rediscluster.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.BlockingErrors;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.resources.AppliedInputs;
+import io.redtier.operator.rediscluster.resources.AppliedInputs.Inputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.operator.rediscluster.storage.UnboundClaims;
+import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
+import io.redtier.operator.rediscluster.storage.VolumeClasses;
+import io.redtier.operator.rediscluster.storage.VolumeExpansion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,12 +30,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Applies the Kubernetes objects of a RedisCluster, and expands its volumes. Thread-safe. */
-final class ResourceStep {
+public final class ResourceStep {
 
     private final Clock clock;
     private final Duration progressDeadline;
     private final VolumeExpansion volumes;
-    private final VolumeNotes notes;
+    private final VolumeAnnotations notes;
     private final LoadingPods loads;
     private final AppliedInputs applied;
 
@@ -37,7 +44,7 @@ final class ResourceStep {
         this.clock = clock;
         this.progressDeadline = progressDeadline;
         this.volumes = new VolumeExpansion(clock);
-        this.notes = new VolumeNotes(clock);
+        this.notes = new VolumeAnnotations(clock);
         this.loads = new LoadingPods(clock);
         this.applied = new AppliedInputs(clock);
     }
@@ -108,12 +115,12 @@ final class ResourceStep {
      * Pods that were loading their data, which may take any time, by UID of their RedisCluster. Their deadline to become
      * ready counts only from then on. Losing this costs a pod that time, if it has just finished loading. Thread-safe.
      */
-    static final class LoadingPods {
+    public static final class LoadingPods {
 
         private final Clock clock;
         private final Map<String, Map<String, Instant>> seen = new ConcurrentHashMap<>();
 
-        LoadingPods(Clock clock) {
+        public LoadingPods(Clock clock) {
             this.clock = clock;
         }
 
@@ -122,7 +129,7 @@ final class ResourceStep {
          *
          * @param loading names of those that do now
          */
-        Set<String> with(String clusterUid, Set<String> loading, Duration patience) {
+        public Set<String> with(String clusterUid, Set<String> loading, Duration patience) {
             Instant now = clock.instant();
             Map<String, Instant> last = new HashMap<>(seen.getOrDefault(clusterUid, Map.of()));
             last.values().removeIf(at -> !at.plus(patience).isAfter(now));

@@ -2,11 +2,14 @@ package io.redtier.operator.rediscluster;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.MaintenanceStep.Maintenance;
-import io.redtier.operator.rediscluster.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.placement.SpreadStep;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import java.time.Clock;
 import java.time.Duration;

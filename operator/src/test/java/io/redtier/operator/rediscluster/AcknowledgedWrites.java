@@ -25,7 +25,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** A client of mode Cluster that remembers every write that was acknowledged, and reads all of them back. */
-final class AcknowledgedWrites {
+public final class AcknowledgedWrites {
 
     private static final AtomicInteger INSTANCES = new AtomicInteger();
 
@@ -36,7 +36,7 @@ final class AcknowledgedWrites {
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
-    AcknowledgedWrites(ClusterUnderTest shop) {
+    public AcknowledgedWrites(ClusterUnderTest shop) {
         this.shop = shop;
     }
 
@@ -72,7 +72,7 @@ final class AcknowledgedWrites {
     }
 
     /** Writes {@code count} new keys and waits until every primary has them on {@code replicas} replicas. */
-    void write(int count, int replicas) {
+    public void write(int count, int replicas) {
         int before = count();
         try (RedisClusterClient client = connect()) {
             for (int i = 0; i < count; i++) {
@@ -127,7 +127,7 @@ final class AcknowledgedWrites {
         }
     }
 
-    void assertNoneIsLost() {
+    public void assertNoneIsLost() {
         assertThat(acknowledged).as("acknowledged writes").isNotEmpty();
         await("the writes of " + shop.namespace() + " can be read")
                 .atMost(ClusterUnderTest.PATIENCE)

@@ -119,7 +119,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** With what the status has in its details. */
-    static String wholeMessage(RedisClusterStatus status, Condition condition) {
+    public static String wholeMessage(RedisClusterStatus status, Condition condition) {
         return Optional.ofNullable(status.getDetails()).orElse(List.of()).stream()
                 .filter(detail -> detail.getType().equals(condition.getType()))
                 .map(ConditionDetail::getMessage)
@@ -272,7 +272,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Writes {@code count} keys, each acknowledged by {@code replicas} replicas. */
-    void write(int count, int replicas) {
+    public void write(int count, int replicas) {
         try (Jedis jedis = connect("shop")) {
             IntStream.range(0, count).forEach(i -> jedis.set("key-" + i, "value-" + i));
             assertThat(jedis.waitReplicas(replicas, REPLY_MILLIS / 2)).isGreaterThanOrEqualTo(replicas);
@@ -280,7 +280,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Waits until every node has every one of those keys. The status may name previous addresses for a while. */
-    void awaitData(int count) {
+    public void awaitData(int count) {
         await("every node of " + namespace + " has all " + count + " keys")
                 .atMost(PATIENCE)
                 .ignoreExceptionsInstanceOf(JedisException.class)

@@ -18,11 +18,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the nodes and three sentinels of a RedisCluster say, for tests. */
-final class ObservedNodes {
+public final class ObservedNodes {
 
     private ObservedNodes() {}
 
-    static ClusterView view(RedisCluster cluster, List<NodeView> nodes, String watched) {
+    public static ClusterView view(RedisCluster cluster, List<NodeView> nodes, String watched) {
         List<SentinelView> sentinels = IntStream.range(0, 3)
                 .mapToObj(i -> {
                     Set<String> others = new HashSet<>(Set.of("10.0.1.0", "10.0.1.1", "10.0.1.2"));
@@ -53,27 +53,27 @@ final class ObservedNodes {
                 nodes, sentinels, ClusterPods.lastPrimary(cluster.getStatus()).orElse(""), "");
     }
 
-    static NodeView primary(int i) {
+    public static NodeView primary(int i) {
         return node(i, State.UP, "primary", new Data(Role.PRIMARY, "h", "", 100, 1, "", false, "7.0.15"));
     }
 
-    static NodeView replica(int i, int of, long offset) {
+    public static NodeView replica(int i, int of, long offset) {
         return node(i, State.UP, "replica", new Data(Role.REPLICA, "h", "", offset, 1, "10.0.0." + of, true, "7.0.15"));
     }
 
-    static NodeView silent(int i) {
+    public static NodeView silent(int i) {
         return node(i, State.UNREACHABLE, "primary", Data.NONE);
     }
 
-    static NodeView stopped(int i) {
+    public static NodeView stopped(int i) {
         return node(i, State.STOPPED, "replica", Data.NONE);
     }
 
-    static NodeView node(int i, State state, String label, Data data) {
+    public static NodeView node(int i, State state, String label, Data data) {
         return new NodeView("shop-" + i, i, "u" + i, "10.0.0." + i, state, false, label, data);
     }
 
-    static NodeView with(NodeIssue issue, NodeView node) {
+    public static NodeView with(NodeIssue issue, NodeView node) {
         return new NodeView(
                 node.pod(),
                 node.ordinal(),

@@ -9,7 +9,7 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.cluster.Slots;
+import io.redtier.operator.rediscluster.sharding.Slots;
 import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.Logger;

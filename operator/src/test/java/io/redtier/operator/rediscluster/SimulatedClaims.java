@@ -7,6 +7,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
 import io.redtier.operator.rediscluster.model.RetainedVolumes.VolumeNote;
+import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +38,7 @@ final class SimulatedClaims {
             claims.computeIfAbsent(i, ordinal -> claim(ClusterNames.claim(cluster, String.valueOf(ordinal))));
         }
         kept(cluster).all().forEach(volume -> {
-            Object notes = VolumeNotes.change(cluster, volume, replicas, ready, primaries, now)
+            Object notes = VolumeAnnotations.change(cluster, volume, replicas, ready, primaries, now)
                     .get("annotations");
             if (notes instanceof Map<?, ?> written) {
                 volume.claim().getMetadata().getAnnotations().put(VolumeNote.ANNOTATION, (String)

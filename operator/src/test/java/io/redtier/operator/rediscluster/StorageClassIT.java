@@ -11,6 +11,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
+import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;

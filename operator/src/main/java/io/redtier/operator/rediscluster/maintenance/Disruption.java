@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.maintenance;
 
-import io.redtier.operator.rediscluster.cluster.ShardStep.Handover;
-import io.redtier.operator.rediscluster.cluster.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
+import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import java.util.Optional;
 
 /** Every kind of change that disrupts clients and can wait for the maintenance window. */

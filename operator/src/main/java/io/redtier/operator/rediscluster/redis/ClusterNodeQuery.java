@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
 import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;

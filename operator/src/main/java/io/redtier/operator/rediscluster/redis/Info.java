@@ -1,9 +1,9 @@
 package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
-import io.redtier.operator.rediscluster.cluster.ShardNode.NodeMemory;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
+import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The answer to INFO, parsed. Immutable. */
-final class Info {
+public final class Info {
 
     /** The sections that are read here. */
     static final String[] SECTIONS = {"server", "clients", "replication", "persistence", "memory", "keyspace"};
@@ -34,7 +34,7 @@ final class Info {
         this.fields = fields;
     }
 
-    static Info parse(String reply) {
+    public static Info parse(String reply) {
         return new Info(reply.lines()
                 .filter(line -> !line.startsWith("#") && line.contains(":"))
                 .collect(Collectors.toMap(
@@ -84,7 +84,7 @@ final class Info {
     }
 
     /** Whether a sentinel has lost its sense of time and does not act. */
-    boolean isTilted() {
+    public boolean isTilted() {
         return text("sentinel_tilt").equals("1");
     }
 
@@ -101,7 +101,7 @@ final class Info {
         return seconds < 0 ? Long.MAX_VALUE : 1000 * seconds;
     }
 
-    Data data() {
+    public Data data() {
         boolean primary = text("role").equals("master");
         boolean parked =
                 text("master_host").equals(PARKING_HOST) && text("master_port").equals(PARKING_PORT);

@@ -18,7 +18,7 @@ public final class NodeIdentity {
 
     private NodeIdentity() {}
 
-    static Info info(Jedis jedis) {
+    public static Info info(Jedis jedis) {
         Object reply = jedis.sendCommand(Protocol.Command.INFO, Info.SECTIONS);
         return Info.parse(SafeEncoder.encode((byte[]) reply));
     }

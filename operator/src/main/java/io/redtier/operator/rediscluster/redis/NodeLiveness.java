@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.cluster.ShardNode;
+import io.redtier.operator.rediscluster.sharding.ShardNode;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry;
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry.MigratingSlots;
-import io.redtier.operator.rediscluster.cluster.Slots;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.Slots;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Set;
  * The answer to CLUSTER NODES, parsed. A line is {@code id ip:port@bus[,host] flags primary ping pong epoch link slots...}.
  * Pure.
  */
-final class NodesReply {
+public final class NodesReply {
 
     private static final int FIRST_SLOTS = 8;
     private static final String NONE = "-";
@@ -26,7 +26,7 @@ final class NodesReply {
      * @param nowMillis the time of the speaker's clock
      * @param uptimeMillis how long it runs; a node that it never heard of has been silent for so long
      */
-    static List<ClusterNodesEntry> parse(String reply, long nowMillis, long uptimeMillis) {
+    public static List<ClusterNodesEntry> parse(String reply, long nowMillis, long uptimeMillis) {
         return reply.lines()
                 .map(line -> line.split(" "))
                 .filter(words -> words.length >= FIRST_SLOTS && !words[2].contains("handshake"))

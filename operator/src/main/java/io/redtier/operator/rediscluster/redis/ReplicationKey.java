@@ -46,7 +46,7 @@ public final class ReplicationKey {
     }
 
     /** Gives {@code node} the key of {@code primary}, for good. */
-    static void share(Jedis primary, Jedis node) {
+    public static void share(Jedis primary, Jedis node) {
         String key = ensured(primary);
         if (!key.equals(of(node))) {
             set(node, key);
@@ -59,7 +59,7 @@ public final class ReplicationKey {
      *
      * @param generation how it begins
      */
-    static void renew(Jedis node, String generation) {
+    public static void renew(Jedis node, String generation) {
         set(node, generation + RandomPassword.next());
         node.configRewrite();
     }
@@ -79,7 +79,7 @@ public final class ReplicationKey {
      *
      * @param login the words of MIGRATE that do the same; none where anybody may log in
      */
-    static void replaceWhile(Jedis primary, List<String> login, Runnable action) {
+    public static void replaceWhile(Jedis primary, List<String> login, Runnable action) {
         String key = ensured(primary);
         String user = login.size() > 2 ? login.get(1) : "";
         String password = login.isEmpty() ? "" : login.get(login.size() - 1);

@@ -24,7 +24,7 @@ import redis.clients.jedis.util.SafeEncoder;
  * @param info of the server
  * @param watch empty when it knows no primary by the cluster's name
  */
-record SentinelQuery(Info info, Optional<Watch> watch) {
+public record SentinelQuery(Info info, Optional<Watch> watch) {
 
     /** Sentinel passes over a replica that it has not heard from for three of its rounds of INFO. */
     private static final long STALE_MILLIS = 30_000;
@@ -87,7 +87,7 @@ record SentinelQuery(Info info, Optional<Watch> watch) {
     }
 
     /** Whether a sentinel that says this of a replica would promote it. */
-    static boolean isCandidate(Map<String, String> replica) {
+    public static boolean isCandidate(Map<String, String> replica) {
         return "slave".equals(replica.get("flags"))
                 && "ok".equals(replica.get("master-link-status"))
                 && !"0".equals(replica.get("slave-priority"))

@@ -1,7 +1,5 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.cluster.ShardNode;
-import io.redtier.operator.rediscluster.cluster.ShardsView;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -9,6 +7,8 @@ import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.operator.rediscluster.sharding.ShardsView;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.ConnectException;

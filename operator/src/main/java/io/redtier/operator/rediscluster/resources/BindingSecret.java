@@ -41,7 +41,7 @@ public class BindingSecret extends OwnedResource<Secret> {
                 Certificates.files(context).map(TlsFiles::clientEntries).orElse(Map.of()));
     }
 
-    static Optional<Login> login(RedisCluster cluster, Context<RedisCluster> context) {
+    public static Optional<Login> login(RedisCluster cluster, Context<RedisCluster> context) {
         return Passwords.of(cluster, context)
                 .map(password -> BindingRights.isClient(cluster, Passwords.boundUser(cluster, context))
                         ? new Login(
@@ -66,7 +66,7 @@ public class BindingSecret extends OwnedResource<Secret> {
      * @param sentinelHost of the sentinels
      * @param sentinelPort of the sentinels
      */
-    record Entrance(String host, int port, String sentinelHost, int sentinelPort) {}
+    public record Entrance(String host, int port, String sentinelHost, int sentinelPort) {}
 
     /**
      * The Secret.
@@ -85,7 +85,7 @@ public class BindingSecret extends OwnedResource<Secret> {
         return secret(cluster, ClusterNames.bindingSecret(cluster), entries(cluster, inside, login, tls, certificates));
     }
 
-    static Map<String, String> entries(
+    public static Map<String, String> entries(
             RedisCluster cluster,
             Entrance entrance,
             Optional<Login> login,
@@ -124,7 +124,7 @@ public class BindingSecret extends OwnedResource<Secret> {
         return entries;
     }
 
-    static Secret secret(RedisCluster cluster, String name, Map<String, String> entries) {
+    public static Secret secret(RedisCluster cluster, String name, Map<String, String> entries) {
         SecretBuilder secret = new SecretBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, name, Labels.REDIS))
                 .withType("servicebinding.io/redis");

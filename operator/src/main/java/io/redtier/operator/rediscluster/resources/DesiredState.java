@@ -25,7 +25,7 @@ public record DesiredState(
     }
 
     /** What was passed; before there are nodes to observe, what follows from the spec alone. */
-    static DesiredState of(RedisCluster cluster, Context<RedisCluster> context) {
+    public static DesiredState of(RedisCluster cluster, Context<RedisCluster> context) {
         return context.managedWorkflowAndDependentResourceContext()
                 .get(DesiredState.class, DesiredState.class)
                 .orElseGet(() -> new DesiredState(

@@ -49,7 +49,7 @@ public final class DisruptionBudgets {
     }
 
     /** A sentinel that has nothing to watch may always be evicted. */
-    static PodDisruptionBudget budget(RedisCluster cluster, String name, String component, int maxUnavailable) {
+    public static PodDisruptionBudget budget(RedisCluster cluster, String name, String component, int maxUnavailable) {
         return new PodDisruptionBudgetBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, name, component))
                 .withNewSpec()

@@ -8,11 +8,11 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 
 /** Name, namespace and labels of an object of a RedisCluster. Pure. */
-final class OwnedMetadata {
+public final class OwnedMetadata {
 
     private OwnedMetadata() {}
 
-    static ObjectMeta of(RedisCluster cluster, String name, String component) {
+    public static ObjectMeta of(RedisCluster cluster, String name, String component) {
         return new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(cluster.getMetadata().getNamespace())
@@ -21,7 +21,7 @@ final class OwnedMetadata {
     }
 
     /** For objects that no workflow applies, which else adds it. */
-    static OwnerReference owner(RedisCluster cluster) {
+    public static OwnerReference owner(RedisCluster cluster) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(cluster.getApiVersion())
                 .withKind(cluster.getKind())

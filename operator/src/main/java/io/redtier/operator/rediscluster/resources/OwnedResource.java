@@ -11,11 +11,11 @@ import java.util.function.Function;
  * A Kubernetes object of a RedisCluster, found by its name alone: the SDK also looks for it where its precondition is not
  * met, and what it would contain is not known there.
  */
-abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernetesDependentResource<R, RedisCluster> {
+public abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernetesDependentResource<R, RedisCluster> {
 
     private final Function<RedisCluster, String> objectName;
 
-    OwnedResource(Class<R> type, Function<RedisCluster, String> objectName) {
+    public OwnedResource(Class<R> type, Function<RedisCluster, String> objectName) {
         super(type);
         this.objectName = objectName;
     }

@@ -37,10 +37,10 @@ import java.util.Optional;
  * that not Redis has to collect the dead ones that probes leave behind: {@code timeout} of Alpine's images does, and
  * Redis does not while it is not saving. Pure.
  */
-final class PodSpecs {
+public final class PodSpecs {
 
     /** Redis says in its log why it does not start. */
-    static final String LAST_WORDS = "FallbackToLogsOnError";
+    public static final String LAST_WORDS = "FallbackToLogsOnError";
 
     private static final String CONFIG_PATH = "/etc/redtier/config";
     private static final String AUTH_PATH = "/etc/redtier/auth";
@@ -55,7 +55,7 @@ final class PodSpecs {
 
     private PodSpecs() {}
 
-    static List<String> script(String name) {
+    public static List<String> script(String name) {
         return List.of("/bin/sh", CONFIG_PATH + "/" + name);
     }
 
@@ -134,7 +134,7 @@ final class PodSpecs {
         return mounts;
     }
 
-    static VolumeMount mount(String volume, String path, Boolean readOnly) {
+    public static VolumeMount mount(String volume, String path, Boolean readOnly) {
         return new VolumeMountBuilder()
                 .withName(volume)
                 .withMountPath(path)
@@ -189,7 +189,7 @@ final class PodSpecs {
         return volumes;
     }
 
-    static Volume emptyDir(String name) {
+    public static Volume emptyDir(String name) {
         return new VolumeBuilder()
                 .withName(name)
                 .withEmptyDir(new EmptyDirVolumeSource())
@@ -197,7 +197,7 @@ final class PodSpecs {
     }
 
     /** A pod without access to Kubernetes, on the machines that the RedisCluster may use. */
-    static PodSpec pod(RedisCluster cluster) {
+    public static PodSpec pod(RedisCluster cluster) {
         SchedulingSpec scheduling = cluster.getSpec().getScheduling();
         return new PodSpecBuilder()
                 .withAutomountServiceAccountToken(false)
@@ -208,7 +208,7 @@ final class PodSpecs {
                 .build();
     }
 
-    static PodSecurityContext podSecurity() {
+    public static PodSecurityContext podSecurity() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(USER)
@@ -221,7 +221,7 @@ final class PodSpecs {
                 .build();
     }
 
-    static SecurityContext containerSecurity() {
+    public static SecurityContext containerSecurity() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withReadOnlyRootFilesystem(true)

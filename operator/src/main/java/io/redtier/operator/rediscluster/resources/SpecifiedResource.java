@@ -6,11 +6,12 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import java.util.function.Function;
 
 /** A Kubernetes object that follows from the RedisCluster alone, not from its nodes or other objects. */
-abstract class SpecifiedResource<R extends HasMetadata> extends OwnedResource<R> {
+public abstract class SpecifiedResource<R extends HasMetadata> extends OwnedResource<R> {
 
     private final Function<RedisCluster, R> wanted;
 
-    SpecifiedResource(Class<R> type, Function<RedisCluster, String> objectName, Function<RedisCluster, R> wanted) {
+    public SpecifiedResource(
+            Class<R> type, Function<RedisCluster, String> objectName, Function<RedisCluster, R> wanted) {
         super(type, objectName);
         this.wanted = wanted;
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.ClusterUnderTest;
-import io.redtier.operator.rediscluster.cluster.Slots;
+import io.redtier.operator.rediscluster.sharding.Slots;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

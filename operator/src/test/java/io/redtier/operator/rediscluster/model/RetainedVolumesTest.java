@@ -10,9 +10,9 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.VolumeNotes;
 import io.redtier.operator.rediscluster.model.RetainedVolumes.VolumeNote;
 import io.redtier.operator.rediscluster.model.RetainedVolumes.VolumeNote.State;
+import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
 import io.redtier.operator.status.Brief;
 import java.time.Instant;
 import java.util.HashMap;
@@ -125,17 +125,17 @@ class RetainedVolumesTest {
 
     @Test
     void whileNobodyLeadsItStaysWrittenDownWhoDidLast() {
-        assertThat(VolumeNotes.role(cluster, Set.of("shop-1"), "shop-1")).contains(State.Primary);
-        assertThat(VolumeNotes.role(cluster, Set.of("shop-1"), "shop-0")).contains(State.Replica);
-        assertThat(VolumeNotes.role(cluster, Set.of(), "shop-1")).isEmpty();
-        assertThat(VolumeNotes.role(Specs.sharded(), Set.of(), "shop-1")).contains(State.Member);
+        assertThat(VolumeAnnotations.role(cluster, Set.of("shop-1"), "shop-1")).contains(State.Primary);
+        assertThat(VolumeAnnotations.role(cluster, Set.of("shop-1"), "shop-0")).contains(State.Replica);
+        assertThat(VolumeAnnotations.role(cluster, Set.of(), "shop-1")).isEmpty();
+        assertThat(VolumeAnnotations.role(Specs.sharded(), Set.of(), "shop-1")).contains(State.Member);
     }
 
     @Test
     void onlyWhatHasChangedIsWrittenDown() {
         PersistentVolumeClaim claim = claim(0, note(Mode.Sentinel, State.Primary));
 
-        assertThat(VolumeNotes.change(cluster, kept(claim).all().get(0), Optional.empty(), THEN))
+        assertThat(VolumeAnnotations.change(cluster, kept(claim).all().get(0), Optional.empty(), THEN))
                 .as("a pod that is not ready")
                 .isEmpty();
         assertThat(change(claim, State.Replica))
@@ -146,7 +146,7 @@ class RetainedVolumesTest {
     }
 
     private Map<String, Object> change(PersistentVolumeClaim claim, State state) {
-        return VolumeNotes.change(cluster, kept(claim).all().get(0), Optional.of(state), THEN.plusSeconds(5));
+        return VolumeAnnotations.change(cluster, kept(claim).all().get(0), Optional.of(state), THEN.plusSeconds(5));
     }
 
     private RetainedVolumes kept(PersistentVolumeClaim... claims) {

@@ -140,7 +140,7 @@ public final class LocalPods implements AutoCloseable {
     }
 
     /** An address that no pod has or will get. */
-    String freeAddress() {
+    public String freeAddress() {
         return network + lastHost.incrementAndGet();
     }
 
@@ -155,7 +155,7 @@ public final class LocalPods implements AutoCloseable {
     }
 
     /** The exit code of a script in the pod. */
-    int run(String name, String script) {
+    public int run(String name, String script) {
         return run(name, Map.of(), script);
     }
 
@@ -186,7 +186,7 @@ public final class LocalPods implements AutoCloseable {
     }
 
     /** Sends the container's process a signal by its name, STOP or CONT for example. */
-    void signal(String name, String signal) {
+    public void signal(String name, String signal) {
         try {
             new ProcessBuilder(
                             "kill",
@@ -202,7 +202,7 @@ public final class LocalPods implements AutoCloseable {
     }
 
     /** kill -9. */
-    void kill(String name) {
+    public void kill(String name) {
         Process process = pods.get(name).process();
         List<ProcessHandle> children = new ArrayList<>(process.descendants().toList());
         process.destroyForcibly();
@@ -252,7 +252,7 @@ public final class LocalPods implements AutoCloseable {
         }
     }
 
-    String log(String name) {
+    public String log(String name) {
         try {
             return Files.readString(pods.get(name).log(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -5,14 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.cluster.ShardNode;
-import io.redtier.operator.rediscluster.cluster.ShardsHealth;
-import io.redtier.operator.rediscluster.cluster.ShardsPlanner;
-import io.redtier.operator.rediscluster.cluster.ShardsSpec;
-import io.redtier.operator.rediscluster.cluster.ShardsView;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.operator.rediscluster.sharding.ShardsHealth;
+import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
+import io.redtier.operator.rediscluster.sharding.ShardsSpec;
+import io.redtier.operator.rediscluster.sharding.ShardsView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -30,17 +31,17 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** Real nodes, and the planner and the executor that work on them, without Kubernetes. */
-final class LocalShards implements AutoCloseable {
+public final class LocalShards implements AutoCloseable {
 
-    final RedisCluster cluster;
-    final LocalPods pods;
+    public final RedisCluster cluster;
+    public final LocalPods pods;
     final ClusterCredentials credentials;
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
     private final StepExecutor executor = new StepExecutor(connections);
 
     /** Three shards without replicas that are formed; in {@code directory} is nothing of others. */
-    LocalShards(Path directory, String uid) throws IOException {
+    public LocalShards(Path directory, String uid) throws IOException {
         this(directory, withoutReplicas(uid));
     }
 
@@ -50,7 +51,7 @@ final class LocalShards implements AutoCloseable {
     }
 
     /** @param path where {@code redis-server} is found */
-    LocalShards(Path directory, RedisCluster cluster, String path) throws IOException {
+    public LocalShards(Path directory, RedisCluster cluster, String path) throws IOException {
         this.cluster = cluster;
         // Without the default user's password, which is a person's to change.
         credentials = new ClusterCredentials(
@@ -72,7 +73,7 @@ final class LocalShards implements AutoCloseable {
         return cluster;
     }
 
-    void untilHealthy() {
+    public void untilHealthy() {
         await("every node has its place")
                 .atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(50))
@@ -86,18 +87,18 @@ final class LocalShards implements AutoCloseable {
     }
 
     /** @return whether there was nothing to do */
-    boolean reconcile() {
+    public boolean reconcile() {
         List<Step> steps = plan().steps();
         steps.forEach(this::execute);
         return steps.isEmpty();
     }
 
-    void execute(Step step) {
+    public void execute(Step step) {
         executor.execute(step, credentials);
     }
 
     /** Labels are Kubernetes' affair. */
-    Plan plan() {
+    public Plan plan() {
         Plan plan = ShardsPlanner.plan(view(), spec());
         return new Plan(
                 plan.primary(),
@@ -107,33 +108,33 @@ final class LocalShards implements AutoCloseable {
                 plan.problems());
     }
 
-    ShardsSpec spec() {
+    public ShardsSpec spec() {
         return ClusterSpec.shards(cluster);
     }
 
-    ShardsView view() {
+    public ShardsView view() {
         return observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false));
     }
 
-    ShardNode node(String pod) {
+    public ShardNode node(String pod) {
         return view().nodes().stream()
                 .filter(node -> node.pod().equals(pod))
                 .findFirst()
                 .orElseThrow();
     }
 
-    ShardNode owner(String key) {
+    public ShardNode owner(String key) {
         return view().nodes().stream()
                 .filter(node -> node.slots().contains(JedisClusterCRC16.getSlot(key)))
                 .findFirst()
                 .orElseThrow();
     }
 
-    Jedis open(String pod) {
+    public Jedis open(String pod) {
         return connections.redis(pods.ip(pod), credentials);
     }
 
-    RedisClusterClient client() {
+    public RedisClusterClient client() {
         Set<HostAndPort> nodes = pods.refs(false).stream()
                 .map(pod -> new HostAndPort(pod.ip(), 6379))
                 .collect(Collectors.toSet());

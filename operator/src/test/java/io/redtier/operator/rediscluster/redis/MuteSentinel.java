@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** An address that leads to a sentinel and keeps back what it answers to SENTINEL FAILOVER. */
-final class MuteSentinel implements AutoCloseable {
+public final class MuteSentinel implements AutoCloseable {
 
     private static final int PORT = 26379;
 
@@ -22,12 +22,12 @@ final class MuteSentinel implements AutoCloseable {
     private final ServerSocket server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    MuteSentinel(String ip, String sentinel) throws IOException {
+    public MuteSentinel(String ip, String sentinel) throws IOException {
         this(ip, sentinel, () -> {});
     }
 
     /** @param onFailover what happens before the sentinel gets the order */
-    MuteSentinel(String ip, String sentinel, Runnable onFailover) throws IOException {
+    public MuteSentinel(String ip, String sentinel, Runnable onFailover) throws IOException {
         this.onFailover = onFailover;
         this.sentinel = sentinel;
         this.server = new ServerSocket(PORT, 50, InetAddress.getByName(ip));

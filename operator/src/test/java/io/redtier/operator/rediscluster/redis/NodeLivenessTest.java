@@ -3,13 +3,13 @@ package io.redtier.operator.rediscluster.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.ManualClock;
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry;
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry.MigratingSlots;
-import io.redtier.operator.rediscluster.cluster.ShardNode;
-import io.redtier.operator.rediscluster.cluster.Slots;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.operator.rediscluster.sharding.Slots;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

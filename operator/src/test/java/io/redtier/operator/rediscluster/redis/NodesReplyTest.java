@@ -2,9 +2,9 @@ package io.redtier.operator.rediscluster.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry;
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry.MigratingSlots;
-import io.redtier.operator.rediscluster.cluster.Slots;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.Slots;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,214 @@
+package io.redtier.operator.backup;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.storage.BackupDestination;
+import io.redtier.crds.storage.S3Destination;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.resources.PodSpecs;
+import io.redtier.operator.rediscluster.tls.TlsDirectives;
+import io.redtier.operator.rediscluster.tls.TlsPods;
+import io.redtier.operator.webhook.InjectionSettings;
+import io.redtier.operator.webhook.SidecarImage;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The program of the sidecar's image that stores backups and gives them back, in pods that have the files, the rights and the
+ * machines of data pods. Pure.
+ */
+final class BackupContainer {
+
+    private static final String STORAGE = "backups";
+    private static final String STORAGE_PATH = "/backups";
+    private static final String AUTHORITY = "storage-ca";
+    private static final String AUTHORITY_PATH = "/etc/redtier/storage";
+    private static final List<String> CREDENTIALS =
+            List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN");
+
+    /** What data pods have and this needs, too. */
+    private static final Set<String> FILES = Set.of("auth", TlsPods.VOLUME);
+
+    private final RedisCluster cluster;
+    private final PodSpec dataPod;
+    private final BackupDestination destination;
+    private final InjectionSettings settings;
+
+    /** @param redis the StatefulSet of the data pods */
+    BackupContainer(
+            RedisCluster cluster, StatefulSet redis, BackupDestination destination, InjectionSettings settings) {
+        this.cluster = cluster;
+        this.dataPod = redis.getSpec().getTemplate().getSpec();
+        this.destination = destination;
+        this.settings = settings;
+    }
+
+    /** A pod that has all volumes which its containers name. */
+    PodSpec pod(Container before, Container main) {
+        Set<String> mounted = Stream.of(before, main)
+                .flatMap(container -> container.getVolumeMounts().stream())
+                .map(VolumeMount::getName)
+                .collect(Collectors.toSet());
+        List<Volume> volumes = new ArrayList<>(dataPod.getVolumes());
+        if (volumes.stream().noneMatch(volume -> volume.getName().equals(ClusterNames.DATA_VOLUME))) {
+            volumes.add(PodSpecs.emptyDir(ClusterNames.DATA_VOLUME));
+        }
+        volumes.addAll(storageVolumes());
+        return new PodSpecBuilder(PodSpecs.pod(cluster))
+                .withSecurityContext(dataPod.getSecurityContext())
+                .withServiceAccountName(
+                        s3().map(S3Destination::getServiceAccountName).orElse(null))
+                .withImagePullSecrets(Stream.concat(
+                                Stream.ofNullable(dataPod.getImagePullSecrets()).flatMap(List::stream),
+                                settings.imagePullSecrets().orElse(List.of()).stream()
+                                        .map(LocalObjectReference::new))
+                        .distinct()
+                        .toList())
+                .withInitContainers(before)
+                .withContainers(main)
+                .withVolumes(volumes.stream()
+                        .filter(volume -> mounted.contains(volume.getName()))
+                        .map(BackupContainer::withOwnData)
+                        .toList())
+                .build();
+    }
+
+    /** Nobody else's data is in the way, and none of it stays. */
+    private static Volume withOwnData(Volume volume) {
+        return volume.getName().equals(ClusterNames.DATA_VOLUME)
+                ? new VolumeBuilder()
+                        .withName(volume.getName())
+                        .withEmptyDir(new EmptyDirVolumeSource())
+                        .build()
+                : volume;
+    }
+
+    /** The container of Redis as data pods have it. */
+    Container redis() {
+        return dataPod.getContainers().stream()
+                .filter(container -> container.getName().equals(Labels.REDIS))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * A container that runs the program.
+     *
+     * @param command what it is to do
+     * @param more what it is told beside where backups are
+     */
+    Container container(String command, Map<String, Object> more) {
+        Map<String, Object> configuration = new LinkedHashMap<>();
+        configuration.put("destination", storage());
+        configuration.putAll(more);
+        if (hasTls()) {
+            configuration.put("host", ClusterNames.host(cluster, ClusterNames.primary(cluster)));
+        }
+        List<VolumeMount> mounts = new ArrayList<>(redis().getVolumeMounts().stream()
+                .filter(mount -> FILES.contains(mount.getName()))
+                .toList());
+        storageVolumes()
+                .forEach(volume -> mounts.add(PodSpecs.mount(
+                        volume.getName(),
+                        volume.getName().equals(STORAGE) ? STORAGE_PATH : AUTHORITY_PATH,
+                        volume.getName().equals(STORAGE) ? null : Boolean.TRUE)));
+        return SidecarImage.container(command, settings)
+                .withCommand(
+                        "java", "-Xmx320m", "-Xss512k", "-XX:+UseSerialGC", "-jar", "/deployments/sidecar.jar", command)
+                .withEnv(environment(Serialization.asJson(configuration)))
+                .withVolumeMounts(mounts)
+                .withNewResources()
+                .addToRequests("cpu", new Quantity("50m"))
+                .addToRequests("memory", new Quantity("128Mi"))
+                .addToLimits("memory", new Quantity("512Mi"))
+                .endResources()
+                .build();
+    }
+
+    private boolean hasTls() {
+        return ClusterSpec.servesTls(cluster)
+                && redis().getVolumeMounts().stream()
+                        .anyMatch(mount -> mount.getMountPath().equals(TlsDirectives.DIRECTORY));
+    }
+
+    private List<EnvVar> environment(String configuration) {
+        List<EnvVar> all = new ArrayList<>();
+        all.add(new EnvVar("REDTIER_BACKUP", configuration, null));
+        all.add(new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null));
+        s3().map(S3Destination::getSecretRef).ifPresent(secret -> {
+            all.add(new EnvVar("AWS_EC2_METADATA_DISABLED", "true", null));
+            CREDENTIALS.forEach(name -> all.add(new EnvVarBuilder()
+                    .withName(name)
+                    .withNewValueFrom()
+                    .withNewSecretKeyRef()
+                    .withName(secret.getName())
+                    .withKey(name)
+                    .withOptional(name.equals("AWS_SESSION_TOKEN"))
+                    .endSecretKeyRef()
+                    .endValueFrom()
+                    .build()));
+        });
+        return all;
+    }
+
+    private Optional<S3Destination> s3() {
+        return Optional.ofNullable(destination.getS3());
+    }
+
+    private List<Volume> storageVolumes() {
+        if (destination.getPvc() != null) {
+            return List.of(new VolumeBuilder()
+                    .withName(STORAGE)
+                    .withNewPersistentVolumeClaim()
+                    .withClaimName(destination.getPvc().getClaimName())
+                    .endPersistentVolumeClaim()
+                    .build());
+        }
+        return s3().map(S3Destination::getCaSecretRef).stream()
+                .map(secret -> new VolumeBuilder()
+                        .withName(AUTHORITY)
+                        .withNewSecret()
+                        .withSecretName(secret.getName())
+                        .endSecret()
+                        .build())
+                .toList();
+    }
+
+    private Map<String, Object> storage() {
+        Map<String, Object> storage = new LinkedHashMap<>();
+        if (destination.getPvc() != null) {
+            storage.put("folder", STORAGE_PATH);
+            return storage;
+        }
+        S3Destination s3 = destination.getS3();
+        storage.put("bucket", s3.getBucket());
+        storage.put("prefix", s3.getPrefix());
+        storage.put("endpoint", s3.getEndpoint());
+        storage.put("region", s3.getRegion());
+        storage.put("pathStyle", Optional.ofNullable(s3.getPathStyle()).orElse(s3.getEndpoint() != null));
+        if (s3.getCaSecretRef() != null) {
+            storage.put("authority", AUTHORITY_PATH + "/ca.crt");
+        }
+        return storage;
+    }
+}

@@ -1,0 +1,281 @@
+package io.redtier.operator.backup;
+
+import static io.redtier.operator.status.StatusCondition.isFalse;
+import static io.redtier.operator.status.StatusCondition.isTrue;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.backup.BackupPhase;
+import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.rediscluster.Mode;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RestoreSpec;
+import io.redtier.crds.rediscluster.RestoredStatus;
+import io.redtier.crds.storage.BackupDestination;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Restoration;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.status.ServerRefusal;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.webhook.InjectionSettings;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes a new RedisCluster from a backup. Its pods wait until the operator has looked at that and found that they can hold it; then
+ * each fetches its part before Redis starts. Stateless.
+ */
+public final class RestoreReconciler {
+
+    public static final String TYPE = "Restored";
+
+    private static final String UNUSABLE = "BackupUnusable";
+    private static final String UNREADABLE = "BackupUnreadable";
+    private static final String OTHER_MODE = "OtherMode";
+    private static final String BLOCKED = "Blocked";
+    private static final String NOT_RESTORED = "NotRestored";
+
+    /** The reasons for which a person has to do something. */
+    public static final List<String> PROBLEMS =
+            List.of(UNUSABLE, UNREADABLE, OTHER_MODE, RestoreCapacity.TOO_LARGE, NOT_RESTORED, BLOCKED);
+
+    private final InjectionSettings settings;
+    private final Clock clock;
+
+    public RestoreReconciler(InjectionSettings settings, Clock clock) {
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /**
+     * What the status says.
+     *
+     * @param status null until the backup was looked at
+     */
+    public record Restored(Optional<StatusCondition> condition, RestoredStatus status) {}
+
+    private record Source(BackupDestination destination, String path) {}
+
+    public Restored apply(RedisCluster cluster, ClusterState state, Context<RedisCluster> context) {
+        RestoredStatus before = Restoration.status(cluster).orElse(null);
+        boolean isDone = before != null && before.getCompletedAt() != null;
+        if (isDone) {
+            return new Restored(Optional.of(done(before)), withoutReachedShards(before, state));
+        }
+        KubernetesClient client = context.getClient();
+        if (cluster.getSpec().getRestoreFrom() == null) {
+            if (before != null) {
+                remove(cluster, client);
+            }
+            return new Restored(Optional.empty(), null);
+        }
+        if (ClusterSpec.isPaused(cluster)) {
+            return new Restored(Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; it goes on without")), before);
+        }
+        if (Restoration.isUnderWay(cluster)) {
+            return withBlocker(restore(cluster, before, context), state);
+        }
+        if (before == null) {
+            return new Restored(
+                    Optional.of(isFalse(
+                            TYPE,
+                            NOT_RESTORED,
+                            "an operator of an earlier version has formed it without the backup; delete it with its volumes,"
+                                    + " and create it again")),
+                    null);
+        }
+        remove(cluster, client);
+        RestoredStatus complete = Serialization.clone(before);
+        complete.setCompletedAt(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
+        if (ClusterSpec.isSharded(cluster) && !cluster.getSpec().getShards().equals(before.getShards())) {
+            complete.setPendingShards(cluster.getSpec().getShards());
+        }
+        return new Restored(Optional.of(done(complete)), complete);
+    }
+
+    private static RestoredStatus withoutReachedShards(RestoredStatus before, ClusterState state) {
+        if (before.getPendingShards() == null
+                || !state.isHealthy()
+                || state.servingShards().size() != before.getPendingShards()) {
+            return before;
+        }
+        RestoredStatus reached = Serialization.clone(before);
+        reached.setPendingShards(null);
+        return reached;
+    }
+
+    /** Replaces a report of progress by what keeps the data pods from starting. */
+    private static Restored withBlocker(Restored progress, ClusterState state) {
+        if (progress.condition()
+                .filter(condition -> PROBLEMS.contains(condition.reason()))
+                .isPresent()) {
+            return progress;
+        }
+        return state.error()
+                .map(BlockingError::message)
+                .or(() -> state.rollout().rollingUpdate().troubles().stream().findFirst())
+                .map(why -> new Restored(Optional.of(isFalse(TYPE, BLOCKED, why)), progress.status()))
+                .orElse(progress);
+    }
+
+    /** Applies the Deployment that serves the backup; returns why it gets no pod. */
+    private Optional<String> deploy(RedisCluster cluster, StatefulSet redis, Source source, KubernetesClient client) {
+        try {
+            Deployment store = client.resource(
+                            RestoreServer.deployment(cluster, redis, source.destination(), source.path(), settings))
+                    .forceConflicts()
+                    .serverSideApply();
+            return Stream.ofNullable(store.getStatus())
+                    .flatMap(status -> Stream.ofNullable(status.getConditions()).flatMap(List::stream))
+                    .filter(condition ->
+                            "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
+                    .map(DeploymentCondition::getMessage)
+                    .findFirst();
+        } catch (KubernetesClientException e) {
+            if (!ServerRefusal.is(e)) {
+                throw e;
+            }
+            return Optional.of(ServerRefusal.advice(e));
+        }
+    }
+
+    private Restored restore(RedisCluster cluster, RestoredStatus before, Context<RedisCluster> context) {
+        KubernetesClient client = context.getClient();
+        Source source;
+        try {
+            source = source(cluster, client);
+        } catch (IllegalStateException e) {
+            return new Restored(Optional.of(isFalse(TYPE, UNUSABLE, e.getMessage())), before);
+        }
+        Optional<StatefulSet> redis =
+                ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class)).stream()
+                        .filter(set -> set.getMetadata().getName().equals(ClusterNames.primary(cluster)))
+                        .findFirst();
+        if (redis.isEmpty()) {
+            return new Restored(Optional.of(isFalse(TYPE, "Waiting", "its pods are not there yet")), before);
+        }
+        Optional<String> rejected = deploy(cluster, redis.get(), source, client);
+        if (rejected.isPresent()) {
+            return new Restored(
+                    Optional.of(isFalse(
+                            TYPE, BLOCKED, "the pod that reads the backup cannot be created: " + rejected.get())),
+                    before);
+        }
+        PodWords pods = new PodWords(client.pods()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withLabel(RestoreServer.LABEL, cluster.getMetadata().getUid())
+                .list()
+                .getItems());
+        if (before == null) {
+            return inspect(cluster, source, pods);
+        }
+        client.resource(RestoreServer.service(cluster)).forceConflicts().serverSideApply();
+        Optional<String> failure = pods.last(RestoreServer.CONTAINER).or(pods::obstacle);
+        return new Restored(
+                Optional.of(failure.map(why -> isFalse(TYPE, UNREADABLE, why + ". It is tried again by itself"))
+                        .orElseGet(() -> isFalse(
+                                TYPE,
+                                "Loading",
+                                "the pods load " + before.getKeys() + " keys of " + before.getPath()))),
+                before);
+    }
+
+    /** Before any pod gets it. */
+    private static Restored inspect(RedisCluster cluster, Source source, PodWords pods) {
+        Optional<String> words = pods.last(RestoreServer.INSPECTION);
+        Optional<BackupSummary> summary = words.flatMap(BackupSummary::parse);
+        if (summary.isEmpty()) {
+            return new Restored(
+                    Optional.of(words.or(pods::obstacle)
+                            .map(why -> isFalse(TYPE, UNREADABLE, why + ". It is tried again by itself"))
+                            .orElseGet(
+                                    () -> isFalse(TYPE, "Reading", "the backup " + source.path() + " is looked at"))),
+                    null);
+        }
+        Optional<StatusCondition> problem = problem(cluster, summary.get());
+        if (problem.isPresent()) {
+            return new Restored(problem, null);
+        }
+        RestoredStatus found = new RestoredStatus();
+        found.setPath(source.path());
+        found.setShards(summary.get().shards());
+        found.setKeys(summary.get().keys());
+        found.setExceedsMemory(RestoreCapacity.exceedsMemory(cluster, summary.get()) ? Boolean.TRUE : null);
+        return new Restored(Optional.of(isFalse(TYPE, "Loading", "the pods load " + found.getKeys() + " keys")), found);
+    }
+
+    private static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup) {
+        boolean isSharded = cluster.getSpec().getMode() == Mode.Cluster;
+        if (isSharded != (backup.mode() == Mode.Cluster)) {
+            return Optional.of(isFalse(
+                    TYPE,
+                    OTHER_MODE,
+                    "the backup is of mode " + backup.mode() + ", which mode "
+                            + cluster.getSpec().getMode()
+                            + " can't load; delete this RedisCluster, and create it with mode: " + backup.mode()));
+        }
+        return RestoreCapacity.problem(cluster, backup).map(why -> isFalse(TYPE, RestoreCapacity.TOO_LARGE, why));
+    }
+
+    /** @throws IllegalStateException with what is wrong, and what to do */
+    private static Source source(RedisCluster cluster, KubernetesClient client) {
+        RestoreSpec from = cluster.getSpec().getRestoreFrom();
+        String namespace = cluster.getMetadata().getNamespace();
+        Source source;
+        if (from.getBackup() == null) {
+            source = new Source(from.getDestination(), from.getPath());
+        } else {
+            RedisBackup backup = client.resources(RedisBackup.class)
+                    .inNamespace(namespace)
+                    .withName(from.getBackup())
+                    .get();
+            if (backup == null) {
+                throw new IllegalStateException("spec.restoreFrom.backup: there is no RedisBackup " + from.getBackup()
+                        + " in namespace " + namespace + "; see: kubectl get rbak -n " + namespace);
+            }
+            if (backup.getStatus() == null || backup.getStatus().getPhase() != BackupPhase.Succeeded) {
+                throw new IllegalStateException("spec.restoreFrom.backup: the RedisBackup " + from.getBackup()
+                        + " has not succeeded, so there is nothing to restore; name another one: kubectl get rbak -n "
+                        + namespace);
+            }
+            source = new Source(
+                    backup.getStatus().getDestination(), backup.getStatus().getPath());
+        }
+        BackupAccess.check(source.destination(), namespace, client);
+        return source;
+    }
+
+    private static void remove(RedisCluster cluster, KubernetesClient client) {
+        String namespace = cluster.getMetadata().getNamespace();
+        client.apps()
+                .deployments()
+                .inNamespace(namespace)
+                .withName(ClusterNames.restore(cluster))
+                .delete();
+        client.services()
+                .inNamespace(namespace)
+                .withName(ClusterNames.restore(cluster))
+                .delete();
+    }
+
+    private static StatusCondition done(RestoredStatus restored) {
+        return isTrue(
+                TYPE,
+                "Restored",
+                Boolean.TRUE.equals(restored.getExceedsMemory())
+                        ? "the backup " + restored.getPath() + " was loaded, but its " + restored.getKeys()
+                                + " keys exceed spec.memory, so Redis evicts some of them"
+                        : "it began with the " + restored.getKeys() + " keys of " + restored.getPath());
+    }
+}

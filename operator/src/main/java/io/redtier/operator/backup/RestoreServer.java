@@ -1,0 +1,103 @@
+package io.redtier.operator.backup;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.crds.storage.BackupDestination;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.resources.OwnedMetadata;
+import io.redtier.operator.webhook.InjectionSettings;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What gives a backup to the data pods of a new RedisCluster, until all have it. Pure. */
+public final class RestoreServer {
+
+    /** On its pod: the UID of the RedisCluster. */
+    public static final String LABEL = "redtier.io/restore";
+
+    /** The init container whose last words say what the backup holds, or why it can't be read. */
+    public static final String INSPECTION = "inspect-backup";
+
+    /** The container that gives it out. */
+    public static final String CONTAINER = "restore";
+
+    private static final String COMPONENT = "restore";
+
+    private RestoreServer() {}
+
+    /**
+     * The Deployment.
+     *
+     * @param redis the StatefulSet of the data pods
+     * @param path the folder of the backup
+     */
+    public static Deployment deployment(
+            RedisCluster cluster,
+            StatefulSet redis,
+            BackupDestination destination,
+            String path,
+            InjectionSettings settings) {
+        BackupContainer tool = new BackupContainer(cluster, redis, destination, settings);
+        Map<String, Object> configuration = Map.of("path", path);
+        return new DeploymentBuilder()
+                .withMetadata(OwnedMetadata.of(cluster, ClusterNames.restore(cluster), COMPONENT))
+                .editMetadata()
+                .withOwnerReferences(OwnedMetadata.owner(cluster))
+                .endMetadata()
+                .withNewSpec()
+                .withReplicas(1)
+                .withNewStrategy()
+                .withType("Recreate") // a volume may be for one machine at a time
+                .endStrategy()
+                .withNewSelector()
+                .withMatchLabels(selector(cluster))
+                .endSelector()
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(labels(cluster))
+                .endMetadata()
+                .withSpec(tool.pod(tool.container(INSPECTION, configuration), tool.container(CONTAINER, configuration)))
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    /** The Service by which data pods find it. */
+    public static Service service(RedisCluster cluster) {
+        return new ServiceBuilder()
+                .withMetadata(OwnedMetadata.of(cluster, ClusterNames.restore(cluster), COMPONENT))
+                .editMetadata()
+                .withOwnerReferences(OwnedMetadata.owner(cluster))
+                .endMetadata()
+                .withNewSpec()
+                .withSelector(selector(cluster))
+                .addNewPort()
+                .withName("redis")
+                .withPort(RedisPorts.REDIS)
+                .withTargetPort(new IntOrString(RedisPorts.REDIS))
+                .withProtocol("TCP")
+                .endPort()
+                .endSpec()
+                .build();
+    }
+
+    private static Map<String, String> selector(RedisCluster cluster) {
+        return Map.of(LABEL, cluster.getMetadata().getUid());
+    }
+
+    /** The RedisCluster's network policy is its, too. */
+    private static Map<String, String> labels(RedisCluster cluster) {
+        Map<String, String> labels =
+                new TreeMap<>(Labels.managed(cluster.getMetadata().getName()));
+        labels.putAll(selector(cluster));
+        labels.put(Labels.CLUSTER, cluster.getMetadata().getName());
+        return labels;
+    }
+}

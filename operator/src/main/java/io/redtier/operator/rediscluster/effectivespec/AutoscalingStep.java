@@ -1,0 +1,268 @@
+package io.redtier.operator.rediscluster.effectivespec;
+
+import static io.redtier.operator.status.StatusCondition.isFalse;
+import static io.redtier.operator.status.StatusCondition.isTrue;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.AutoscalingSpec;
+import io.redtier.crds.rediscluster.AutoscalingStatus;
+import io.redtier.crds.rediscluster.PeakStatus;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.SizingStatus;
+import io.redtier.operator.backup.RunningBackups;
+import io.redtier.operator.rediscluster.autoscaling.Autoscaler;
+import io.redtier.operator.rediscluster.autoscaling.Autoscaler.Limits;
+import io.redtier.operator.rediscluster.autoscaling.Load;
+import io.redtier.operator.rediscluster.autoscaling.LoadMeter;
+import io.redtier.operator.rediscluster.autoscaling.LoadMeter.Target;
+import io.redtier.operator.rediscluster.autoscaling.LoadMeter.Work;
+import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
+import io.redtier.operator.rediscluster.autoscaling.OtherAutoscaler;
+import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
+import io.redtier.operator.rediscluster.autoscaling.RightSize;
+import io.redtier.operator.rediscluster.model.AppliedTopology;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.document.Durations;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Decides how many shards and replicas an autoscaled RedisCluster has. The numbers are in its status, and the next
+ * reconciliation takes them for those of the spec. Thread-safe.
+ */
+public final class AutoscalingStep {
+
+    public static final String CONDITION = "AutoscalingActive";
+
+    /** Reason of the condition, and of Events, that somebody else scales the same. */
+    public static final String CONFLICT = "OtherAutoscaler";
+
+    private final Clock clock;
+    private final OtherAutoscaler others;
+    private final PeakMeter peaks;
+    private final Map<String, Meters> meters = new ConcurrentHashMap<>();
+
+    /** Of one RedisCluster, which is reconciled by one thread at a time. */
+    private record Meters(LoadMeter shards, LoadMeter replicas) {}
+
+    /** @param peaks says when nodes are asked for their load, too */
+    public AutoscalingStep(Clock clock, PeakMeter peaks) {
+        this.clock = clock;
+        this.peaks = peaks;
+        this.others = new OtherAutoscaler(clock);
+    }
+
+    /** What the status says. */
+    public record Report(AutoscalingStatus status, SizingStatus sizing, Optional<StatusCondition> condition) {}
+
+    /** To be called first: {@code cluster} has the numbers that are in force afterwards. */
+    public static void begin(RedisCluster cluster, Context<RedisCluster> context) {
+        AutoscalingSpec spec = cluster.getSpec().getAutoscaling();
+        if (!isOn(cluster)) {
+            return;
+        }
+        Optional<AutoscalingStatus> decided =
+                Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getAutoscaling);
+        // Whoever restores a RedisCluster from its manifest has no status.
+        RedisCluster applied = AppliedTopology.inForce(cluster, context);
+        if (spec.getMaxShards() != null) {
+            int now = decided.map(AutoscalingStatus::getShards)
+                    .orElseGet(() -> applied.getSpec().getShards());
+            cluster.getSpec().setShards(within(now, minShards(spec), spec.getMaxShards()));
+        }
+        if (spec.getMaxReplicas() != null) {
+            int now = decided.map(AutoscalingStatus::getReplicas)
+                    .orElseGet(() -> applied.getSpec().getReplicas());
+            cluster.getSpec().setReplicas(within(now, minReplicas(spec), spec.getMaxReplicas()));
+        }
+    }
+
+    /** Whether the operator decides how many nodes {@code cluster} has. */
+    static boolean isOn(RedisCluster cluster) {
+        AutoscalingSpec spec = cluster.getSpec().getAutoscaling();
+        return spec != null && !Boolean.TRUE.equals(spec.getDryRun());
+    }
+
+    /** Whether all that changes the number of its nodes follows from its load. */
+    static boolean decidesNodes(RedisCluster cluster) {
+        return isOn(cluster)
+                && (!ClusterSpec.isSharded(cluster)
+                        || cluster.getSpec().getAutoscaling().getMaxShards() != null);
+    }
+
+    private static int within(int number, int min, int max) {
+        return Math.max(min, Math.min(max, number));
+    }
+
+    private static int minShards(AutoscalingSpec spec) {
+        return Optional.ofNullable(spec.getMinShards()).orElse(3);
+    }
+
+    private static int minReplicas(AutoscalingSpec spec) {
+        return Optional.ofNullable(spec.getMinReplicas()).orElse(1);
+    }
+
+    public Report apply(RedisCluster cluster, Observed observed, ClusterState state, Context<RedisCluster> context) {
+        AutoscalingSpec spec = cluster.getSpec().getAutoscaling();
+        SizingStatus sizing = sizing(cluster, observed, state);
+        if (spec == null) {
+            meters.remove(cluster.getMetadata().getUid());
+            return new Report(null, sizing, Optional.empty());
+        }
+        boolean dryRun = !isOn(cluster);
+        AutoscalingStatus before = Optional.ofNullable(cluster.getStatus())
+                .map(RedisClusterStatus::getAutoscaling)
+                .orElseGet(AutoscalingStatus::new);
+        AutoscalingStatus status = new AutoscalingStatus();
+        status.setScaledOutAt(before.getScaledOutAt());
+        status.setScaledInAt(before.getScaledInAt());
+        Optional<String> conflict =
+                spec.getMaxReplicas() == null ? Optional.empty() : others.of(cluster, context.getClient());
+        Meters of = meters.computeIfAbsent(
+                cluster.getMetadata().getUid(), uid -> new Meters(new LoadMeter(Work.ALL), new LoadMeter(Work.READS)));
+        List<String> words = new ArrayList<>();
+        if (spec.getMaxShards() != null) {
+            Limits limits = limits(spec, minShards(spec), spec.getMaxShards(), 0);
+            int shards = cluster.getSpec().getShards();
+            List<Load> loads = of.shards()
+                    .add(clock.instant(), loads(observed, state, NodeView::isPrimary), target(spec), limits.calm());
+            int next = next(cluster, state, limits, shards, loads, status, "shards", words, context.getClient());
+            status.setShards(dryRun ? null : next);
+        }
+        if (spec.getMaxReplicas() != null) {
+            Limits limits = limits(spec, minReplicas(spec), spec.getMaxReplicas(), 1);
+            int replicas = cluster.getSpec().getReplicas();
+            int groups = Math.max(1, state.observation().groups().size());
+            List<Load> loads = of
+                    .replicas()
+                    .add(
+                            clock.instant(),
+                            loads(observed, state, node -> !node.isPrimary()),
+                            target(spec),
+                            limits.calm())
+                    .stream()
+                    .map(load -> new Load(load.at(), 0, load.work() / groups))
+                    .toList();
+            int next = conflict.isPresent()
+                    ? replicas
+                    : next(cluster, state, limits, replicas, loads, status, "replicas", words, context.getClient());
+            status.setReplicas(dryRun ? null : next);
+        }
+        String text = String.join("; ", words);
+        return new Report(
+                status,
+                sizing,
+                Optional.of(conflict.map(who -> isFalse(
+                                CONDITION,
+                                CONFLICT,
+                                who + " scales the replicas, too, so their number stays; delete it, or remove"
+                                        + " spec.autoscaling.maxReplicas"))
+                        .orElseGet(() -> dryRun
+                                ? isFalse(CONDITION, "DryRun", text)
+                                : words.isEmpty()
+                                        ? isFalse(CONDITION, "NoLoadYet", "nodes are asked how busy they are")
+                                        : isTrue(CONDITION, "Scaling", text))));
+    }
+
+    private SizingStatus sizing(RedisCluster cluster, Observed observed, ClusterState state) {
+        SizingStatus before = Optional.ofNullable(cluster.getStatus())
+                .map(RedisClusterStatus::getSizing)
+                .orElse(null);
+        Map<String, NodeLoad> nodes = loads(observed, state, node -> true);
+        List<PeakStatus> seen = before == null ? List.of() : before.getPeaks();
+        List<PeakStatus> now = peaks.add(cluster.getMetadata().getUid(), seen, nodes);
+        if (now.equals(seen)) {
+            return before;
+        }
+        SizingStatus sizing = new SizingStatus();
+        sizing.setPeaks(now);
+        sizing.setAdvice(RightSize.advice(
+                cluster,
+                now,
+                nodes.values().stream().mapToLong(NodeLoad::maxBytes).max().orElse(0)));
+        return sizing;
+    }
+
+    private int next(
+            RedisCluster cluster,
+            ClusterState state,
+            Limits limits,
+            int nodes,
+            List<Load> loads,
+            AutoscalingStatus status,
+            String what,
+            List<String> words,
+            KubernetesClient client) {
+        if (loads.isEmpty() || !state.serves()) {
+            return nodes;
+        }
+        int decided =
+                new Autoscaler(limits).decide(nodes, at(status.getScaledOutAt()), at(status.getScaledInAt()), loads);
+        boolean fewer = decided < nodes;
+        boolean stays = decided == nodes
+                || fewer && !(state.isHealthy() && !state.rollingOut() && !RunningBackups.exist(cluster, client));
+        int next = stays ? nodes : decided;
+        Load now = loads.get(loads.size() - 1);
+        words.add(next + " " + what + "; needed by memory: " + (int) Math.ceil(now.memory())
+                + ", by operations and processor: " + (int) Math.ceil(now.work()));
+        if (!stays && isOn(cluster)) {
+            String at = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+            if (fewer) {
+                status.setScaledInAt(at);
+            } else {
+                status.setScaledOutAt(at);
+            }
+        }
+        return next;
+    }
+
+    private static Instant at(String time) {
+        return time == null ? Instant.EPOCH : Instant.parse(time);
+    }
+
+    private static Limits limits(AutoscalingSpec spec, int min, int max, int spare) {
+        return new Limits(
+                min,
+                max,
+                Durations.parse(spec.getScaleOutCooldown()),
+                Durations.parse(spec.getScaleInCooldown()),
+                spare);
+    }
+
+    private static Target target(AutoscalingSpec spec) {
+        return new Target(
+                spec.getMemoryPercent() / 100.0,
+                spec.getCpuPercent() / 100.0,
+                Optional.ofNullable(spec.getOpsPerSecondPerNode()));
+    }
+
+    private static Map<String, NodeLoad> loads(Observed observed, ClusterState state, Predicate<NodeView> which) {
+        return state.nodes().stream()
+                .filter(node -> node.isUp() && which.test(node))
+                .filter(node -> observed.config().readings().load(node.pod()).isPresent())
+                .collect(Collectors.toMap(
+                        NodeView::uid,
+                        node -> observed.config().readings().load(node.pod()).orElseThrow()));
+    }
+
+    /** To be called when a RedisCluster is deleted. */
+    public void forget(RedisCluster cluster) {
+        meters.remove(cluster.getMetadata().getUid());
+        others.forget(cluster.getMetadata().getUid());
+        peaks.forget(cluster.getMetadata().getUid());
+    }
+}

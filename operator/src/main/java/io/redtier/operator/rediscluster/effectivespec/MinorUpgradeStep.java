@@ -1,0 +1,203 @@
+package io.redtier.operator.rediscluster.effectivespec;
+
+import static io.redtier.operator.status.StatusCondition.isFalse;
+import static io.redtier.operator.status.StatusCondition.isTrue;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.MaintenanceWindowSpec;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.UpdatePhase;
+import io.redtier.crds.rediscluster.UpdateStatus;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
+import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
+import io.redtier.operator.rediscluster.upgrade.CanaryGate;
+import io.redtier.operator.rediscluster.upgrade.VersionCatalogue;
+import io.redtier.operator.status.StatusCondition;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Updates RedisClusters to the minor versions of a catalogue, in their maintenance windows. The version is in their status, and the
+ * next reconciliation takes it for that of the spec. Thread-safe.
+ */
+public final class MinorUpgradeStep {
+
+    public static final String CONDITION = "VersionUpdated";
+    public static final String TAKEN_BACK = "TakenBack";
+    public static final String CATALOGUE_INVALID = "CatalogueInvalid";
+
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
+
+    private final Clock clock;
+    private final Optional<String> operatorNamespace;
+    private final CanaryGate firstOnes = new CanaryGate();
+    private volatile Look last = new Look(Instant.MIN, new VersionCatalogue(Map.of()));
+
+    private record Look(Instant at, VersionCatalogue catalogue) {}
+
+    public MinorUpgradeStep(Clock clock, Optional<String> operatorNamespace) {
+        this.clock = clock;
+        this.operatorNamespace = operatorNamespace;
+    }
+
+    /** What the status says. */
+    public record Report(UpdateStatus status, Optional<StatusCondition> condition) {}
+
+    /**
+     * To be called first: {@code cluster} has the version that is in force afterwards.
+     *
+     * @return the version of the spec; empty where an image is given
+     */
+    public static Optional<String> begin(RedisCluster cluster) {
+        Optional<String> asked = Optional.ofNullable(cluster.getSpec().getVersion());
+        status(cluster)
+                // A person who writes another version has the last word.
+                .filter(update -> asked.filter(update.getFrom()::equals).isPresent())
+                .ifPresent(update -> cluster.getSpec().setVersion(update.getVersion()));
+        return asked;
+    }
+
+    private static Optional<UpdateStatus> status(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getUpdate);
+    }
+
+    /** @param asked what {@link #begin} has returned */
+    public Report apply(
+            RedisCluster cluster,
+            Optional<String> asked,
+            ClusterState state,
+            MaintenanceWindow window,
+            Context<RedisCluster> context) {
+        UpdateStatus before = status(cluster)
+                .filter(update -> asked.filter(update.getFrom()::equals).isPresent())
+                .map(update -> progress(update, cluster, state))
+                .orElse(null);
+        MaintenanceWindowSpec spec = cluster.getSpec().getMaintenanceWindow();
+        if (spec == null || !Boolean.TRUE.equals(spec.getAutoMinorUpgrade()) || asked.isEmpty()) {
+            return new Report(before, Optional.empty());
+        }
+        if (before != null && before.getPhase() == UpdatePhase.Updating) {
+            return new Report(
+                    before, Optional.of(isFalse(CONDITION, "Updating", "pods get version " + before.getVersion())));
+        }
+        try {
+            return next(cluster, asked.get(), before, state, window, context);
+        } catch (IllegalArgumentException e) {
+            return new Report(before, Optional.of(isFalse(CONDITION, CATALOGUE_INVALID, e.getMessage())));
+        }
+    }
+
+    private static UpdateStatus progress(UpdateStatus update, RedisCluster cluster, ClusterState state) {
+        Optional<Refusal> refusal = state.rollout().refusal();
+        if (update.getPhase() != UpdatePhase.Updating || refusal.isEmpty() && !isSettled(cluster, state)) {
+            return update;
+        }
+        UpdateStatus now = new UpdateStatus();
+        now.setFrom(update.getFrom());
+        now.setPhase(refusal.isPresent() ? UpdatePhase.TakenBack : UpdatePhase.Done);
+        now.setVersion(refusal.isPresent() ? update.getPrevious() : update.getVersion());
+        refusal.ifPresent(why -> {
+            now.setRefused(update.getVersion());
+            now.setFailure(why.failure());
+        });
+        return now;
+    }
+
+    /** Whether all pods run with what the spec asks for. */
+    private static boolean isSettled(RedisCluster cluster, ClusterState state) {
+        return state.isHealthy()
+                && !state.rollingOut()
+                && state.error().isEmpty()
+                && state.observation().deferred().isEmpty()
+                && !ClusterSpec.isPaused(cluster);
+    }
+
+    private Report next(
+            RedisCluster cluster,
+            String asked,
+            UpdateStatus before,
+            ClusterState state,
+            MaintenanceWindow window,
+            Context<RedisCluster> context) {
+        String present = cluster.getSpec().getVersion();
+        Optional<String> successor = catalogue(context.getClient()).successor(asked, present);
+        if (successor.isEmpty()) {
+            return new Report(
+                    before,
+                    Optional.of(isTrue(
+                            CONDITION,
+                            "UpToDate",
+                            "the ConfigMap " + VersionCatalogue.NAME + " names nothing later than " + present)));
+        }
+        String version = successor.get();
+        if (before != null && version.equals(before.getRefused())) {
+            return new Report(
+                    before,
+                    Optional.of(isFalse(
+                            CONDITION,
+                            TAKEN_BACK,
+                            version + " was taken back: " + before.getFailure()
+                                    + ". Write another version into the ConfigMap " + VersionCatalogue.NAME)));
+        }
+        if (!window.allows(Disruption.MINOR_UPGRADE)) {
+            return new Report(
+                    before,
+                    Optional.of(isFalse(
+                            CONDITION,
+                            "WaitingForWindow",
+                            "version " + version + " is to come"
+                                    + window.opens().map(at -> " at " + at).orElse(""))));
+        }
+        if (!isSettled(cluster, state) || state.rollout().refusal().isPresent()) {
+            return new Report(
+                    before,
+                    Optional.of(
+                            isFalse(CONDITION, "WaitingForHealth", "version " + version + " comes when all is well")));
+        }
+        Optional<String> obstacle = firstOnes.begin(
+                cluster, version, context.getPrimaryCache().list().toList());
+        if (obstacle.isPresent()) {
+            return new Report(
+                    before,
+                    Optional.of(isFalse(CONDITION, "WaitingForOthers", "version " + version + ": " + obstacle.get())));
+        }
+        UpdateStatus update = new UpdateStatus();
+        update.setFrom(asked);
+        update.setVersion(version);
+        update.setPrevious(present);
+        update.setPhase(UpdatePhase.Updating);
+        return new Report(update, Optional.of(isFalse(CONDITION, "Updating", "pods get version " + version)));
+    }
+
+    private VersionCatalogue catalogue(KubernetesClient client) {
+        Look look = last;
+        Instant now = clock.instant();
+        if (look.at() == Instant.MIN || look.at().plus(LOOK_EVERY).isBefore(now)) {
+            try {
+                ConfigMap map = client.configMaps()
+                        .inNamespace(operatorNamespace
+                                .or(() -> Optional.ofNullable(client.getNamespace()))
+                                .orElse("default"))
+                        .withName(VersionCatalogue.NAME)
+                        .get();
+                look = new Look(
+                        now, new VersionCatalogue(map == null || map.getData() == null ? Map.of() : map.getData()));
+                last = look;
+                firstOnes.keepOnly(look.catalogue().entries().values());
+            } catch (KubernetesClientException e) {
+                return look.catalogue(); // the next look will tell
+            }
+        }
+        return look.catalogue();
+    }
+}

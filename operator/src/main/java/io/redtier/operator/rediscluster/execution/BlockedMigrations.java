@@ -1,0 +1,67 @@
+package io.redtier.operator.rediscluster.execution;
+
+import io.redtier.operator.rediscluster.redis.steps.MigrationRefusedException;
+import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
+import io.redtier.operator.rediscluster.sharding.Slots;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Slot migrations that were refused lately, by UID of the RedisCluster. Their slots and targets are left alone for a
+ * while, so that everything else continues. Losing this costs one more try. Thread-safe.
+ */
+final class BlockedMigrations {
+
+    static final Duration PAUSE = Duration.ofMinutes(1);
+
+    /** How long after the pause it is still reported: the result of the next try shows by then. */
+    static final Duration AFTERMATH = Duration.ofSeconds(30);
+
+    private final Clock clock;
+    private final Map<String, List<Blocked>> byCluster = new ConcurrentHashMap<>();
+
+    private record Blocked(Slots slots, Set<String> targets, String reason, Instant since) {
+
+        boolean isAboutTheSameAs(Blocked other) {
+            return slots.intersects(other.slots) || !Collections.disjoint(targets, other.targets);
+        }
+    }
+
+    BlockedMigrations(Clock clock) {
+        this.clock = clock;
+    }
+
+    void block(String clusterUid, MigrationRefusedException refusal) {
+        Blocked blocked = new Blocked(refusal.slots(), refusal.targets(), refusal.getMessage(), clock.instant());
+        byCluster.merge(clusterUid, List.of(blocked), (before, one) -> Stream.concat(
+                        before.stream().filter(other -> !other.isAboutTheSameAs(blocked)), one.stream())
+                .toList());
+    }
+
+    BlockedSlots of(String clusterUid) {
+        Instant now = clock.instant();
+        List<Blocked> blocked = byCluster.getOrDefault(clusterUid, List.of()).stream()
+                .filter(one -> one.since().plus(PAUSE).plus(AFTERMATH).isAfter(now))
+                .toList();
+        List<Blocked> paused = blocked.stream()
+                .filter(one -> one.since().plus(PAUSE).isAfter(now))
+                .toList();
+        return new BlockedSlots(
+                paused.stream().map(Blocked::slots).reduce(Slots.NONE, Slots::and),
+                paused.stream().flatMap(one -> one.targets().stream()).collect(Collectors.toSet()),
+                blocked.stream().map(Blocked::reason).toList());
+    }
+
+    /** To be called when a RedisCluster is deleted. */
+    void forget(String clusterUid) {
+        byCluster.remove(clusterUid);
+    }
+}

@@ -1,0 +1,183 @@
+package io.redtier.operator.rediscluster.execution;
+
+import io.redtier.crds.rediscluster.PersistenceMode;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.PodRef;
+import io.redtier.operator.rediscluster.plan.NodeIssue;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.ScriptKiller;
+import io.redtier.operator.rediscluster.redis.ScriptKiller.Culprit;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.StatusCondition;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Ends scripts that block a node for too long, and reports whose they were. Losing its memory gives a script its time
+ * once more. Thread-safe.
+ */
+@ApplicationScoped
+public class LongScripts {
+
+    static final String TYPE = "SlowScript";
+
+    private static final Logger LOG = Logger.getLogger(LongScripts.class);
+
+    /** How long the condition stays. */
+    private static final Duration REPORTED = Duration.ofHours(1);
+
+    private final ScriptKiller killer;
+    private final EventRecorder recorder;
+    private final Clock clock;
+    private final Duration limit;
+    private final Map<String, State> states = new ConcurrentHashMap<>();
+
+    public LongScripts(ScriptKiller killer, EventRecorder recorder, Clock clock, OperatorConfig config) {
+        this.killer = killer;
+        this.recorder = recorder;
+        this.clock = clock;
+        this.limit = config.rediscluster().scriptLimit();
+    }
+
+    /** Of one RedisCluster, which is reconciled by one thread at a time. */
+    private static final class State {
+        private final Map<String, Busy> busy = new HashMap<>();
+        private StatusCondition reported;
+        private Instant reportedAt;
+    }
+
+    /**
+     * A node that is blocked by a script.
+     *
+     * @param killed whether the script was told to end
+     * @param copied whether another node had all data when the script began, or has them now; its link breaks after a minute
+     */
+    private record Busy(Instant since, boolean killed, boolean copied) {}
+
+    /**
+     * Ends what has run for too long.
+     *
+     * @param nodes what the nodes have just said
+     */
+    public void killOverdue(
+            RedisCluster cluster, ClusterPods pods, List<NodeView> nodes, ClusterCredentials credentials) {
+        State state = states.computeIfAbsent(cluster.getMetadata().getUid(), uid -> new State());
+        state.busy.keySet().retainAll(nodes.stream().map(NodeView::uid).toList());
+        for (NodeView node : nodes) {
+            Busy busy = state.busy.get(node.uid());
+            Optional<PodRef> pod = pods.data().stream()
+                    .filter(each -> each.uid().equals(node.uid()))
+                    .findFirst();
+            try {
+                if (pod.isPresent() && runsScript(node)) {
+                    boolean copied = busy != null && busy.copied() || isCopied(pods, pod.get());
+                    Busy now = busy == null
+                            ? new Busy(clock.instant(), false, copied)
+                            : new Busy(busy.since(), busy.killed(), copied);
+                    state.busy.put(node.uid(), now);
+                    if (!clock.instant().isBefore(now.since().plus(limit))) {
+                        killOverdue(cluster, pod.get(), now, state, credentials);
+                    }
+                } else if (pod.isPresent() && node.isUp() && busy != null) {
+                    String whose = describeCulprit(pod.get(), busy, killer.culprit(pod.get(), credentials));
+                    state.busy.remove(node.uid());
+                    report(cluster, state, reason(busy), whose);
+                }
+            } catch (JedisException e) {
+                LOG.infof("%s is asked again about its script: %s", node.pod(), e.getMessage());
+            }
+        }
+    }
+
+    /** What was found in the last hour; empty when there was nothing. */
+    public Optional<StatusCondition> condition(RedisCluster cluster) {
+        return Optional.ofNullable(states.get(cluster.getMetadata().getUid()))
+                .filter(state -> state.reported != null && clock.instant().isBefore(state.reportedAt.plus(REPORTED)))
+                .map(state -> state.reported);
+    }
+
+    /** To be called when a RedisCluster is deleted. */
+    public void forget(RedisCluster cluster) {
+        states.remove(cluster.getMetadata().getUid());
+    }
+
+    private void killOverdue(RedisCluster cluster, PodRef pod, Busy busy, State state, ClusterCredentials credentials) {
+        if (killer.kill(pod, credentials)) {
+            state.busy.put(pod.uid(), new Busy(busy.since(), true, busy.copied()));
+        } else if (busy.copied() || cluster.getSpec().getPersistence().getMode() == PersistenceMode.AppendOnly) {
+            // Redis writes down and replicates what a script did as a whole, at its end.
+            killer.restart(pod, credentials);
+            state.busy.remove(pod.uid());
+            report(
+                    cluster,
+                    state,
+                    "NodeRestarted",
+                    pod.name() + " was restarted: for " + seconds(busy)
+                            + " it answered nobody but ran a script that had written."
+                            + " Its log names the script; whose it was Redis does not tell");
+        } else {
+            report(
+                    cluster,
+                    state,
+                    "ScriptNotKilled",
+                    pod.name()
+                            + " runs a script that has written, and has the only copy of its data. To restart it with what is on its disk:"
+                            + " kubectl delete pod " + pod.name() + " -n "
+                            + cluster.getMetadata().getNamespace() + " --force");
+        }
+    }
+
+    private void report(RedisCluster cluster, State state, String reason, String message) {
+        state.reported = StatusCondition.isTrue(TYPE, reason, message);
+        state.reportedAt = clock.instant();
+        recorder.warning(cluster, reason, message);
+    }
+
+    private static boolean runsScript(NodeView node) {
+        return node.issue()
+                .map(NodeIssue::reason)
+                .filter("ScriptRunning"::equals)
+                .isPresent();
+    }
+
+    private static String reason(Busy busy) {
+        return busy.killed() ? "ScriptKilled" : "ScriptFinished";
+    }
+
+    private String describeCulprit(PodRef pod, Busy busy, Optional<Culprit> culprit) {
+        String whose = culprit.map(found -> found.command() + " of "
+                        + (found.users().isEmpty()
+                                ? "a client that is gone"
+                                : "user " + String.join(" or ", found.users()))
+                        + " at " + found.client()
+                        + (found.name().isEmpty() ? "" : " (" + found.name() + ")"))
+                .orElse("a script of somebody whom its slow log does not name");
+        return pod.name() + " answered nobody for " + seconds(busy) + " because of " + whose
+                + (busy.killed() ? ", which was ended" : "");
+    }
+
+    private String seconds(Busy busy) {
+        return Math.max(1, Duration.between(busy.since(), clock.instant()).toSeconds()) + " s";
+    }
+
+    /** Whether another node is in sync with this one, or has taken its place. */
+    private static boolean isCopied(ClusterPods pods, PodRef pod) {
+        return pods.data().stream()
+                .anyMatch(other -> !other.uid().equals(pod.uid())
+                        && pods.ready().contains(other.name())
+                        && !other.terminating()
+                        && other.shardLabel().equals(pod.shardLabel()));
+    }
+}

@@ -1,0 +1,188 @@
+package io.redtier.operator.rediscluster.execution;
+
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.plan.Switchover;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.steps.MigrationRefusedException;
+import io.redtier.operator.rediscluster.redis.steps.StalePlanException;
+import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.redis.steps.SwitchoverExecutor;
+import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
+import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
+import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Executes a plan, step by step, until one fails; a failover that still runs is not started again. Thread-safe. */
+@ApplicationScoped
+public class PlanExecution {
+
+    private static final Logger LOG = Logger.getLogger(PlanExecution.class);
+
+    /** After this time no further slots are moved before all nodes are observed again. */
+    private static final Duration MOVING = Duration.ofSeconds(1);
+
+    private final Clock clock;
+    private final KubernetesClient client;
+    private final StepExecutor redis;
+    private final SwitchoverExecutor switchovers;
+    private final FailoverCooldown cooldown;
+    private final BlockedMigrations blockedSlots;
+
+    public PlanExecution(KubernetesClient client, StepExecutor redis, SwitchoverExecutor switchovers, Clock clock) {
+        this.clock = clock;
+        this.client = client;
+        this.redis = redis;
+        this.switchovers = switchovers;
+        this.cooldown = new FailoverCooldown(clock);
+        this.blockedSlots = new BlockedMigrations(clock);
+    }
+
+    /**
+     * How far it came.
+     *
+     * @param done the steps that were carried out
+     * @param failure what went wrong with the one after them; empty when all were carried out
+     */
+    public record Outcome(List<Step> done, Optional<String> failure) {
+
+        public static Outcome nothing() {
+            return new Outcome(List.of(), Optional.empty());
+        }
+
+        /** Whether slots were moved, of which more may be left: there is no reason to wait before the next look. */
+        public boolean goesOn() {
+            return failure.isEmpty() && done.stream().anyMatch(MoveSlots.class::isInstance);
+        }
+    }
+
+    /**
+     * Labels the primary for the Services, before anything else of a plan and of the spec: clients wait for it.
+     *
+     * @return the steps that were carried out
+     */
+    public List<Step> labelRoles(Plan plan, String namespace) {
+        List<Step> done = new ArrayList<>();
+        try {
+            for (Step step : plan.steps()) {
+                if (!(step instanceof LabelRole labelRole)) {
+                    break;
+                }
+                label(namespace, labelRole.node(), Labels.ROLE, labelRole.role());
+                LOG.infof("%s: %s", step.describe(), step.reason());
+                done.add(step);
+            }
+        } catch (KubernetesClientException e) {
+            LOG.debugf(e, "the rest is tried with the plan");
+        }
+        return done;
+    }
+
+    /** @param labelled what {@link #labelRoles} has carried out of it already */
+    public Outcome execute(Plan plan, String namespace, ClusterCredentials credentials, List<Step> labelled) {
+        List<Step> done = new ArrayList<>();
+        Instant start = clock.instant();
+        for (Step step : plan.steps()) {
+            if (labelled.contains(step)) {
+                done.add(step);
+                continue;
+            }
+            if (cooldown.hasToWait(step)) {
+                continue;
+            }
+            if (step instanceof MoveSlots && !clock.instant().isBefore(start.plus(MOVING))) {
+                continue;
+            }
+            try {
+                execute(step, namespace, credentials);
+            } catch (StalePlanException e) {
+                LOG.info(e.getMessage());
+                continue;
+            } catch (MigrationRefusedException e) {
+                LOG.warnf("%s was refused: %s", step.describe(), e.getMessage());
+                blockedSlots.block(credentials.clusterUid(), e);
+                continue;
+            } catch (JedisException | KubernetesClientException e) {
+                cooldown.failed(step);
+                return new Outcome(
+                        done, Optional.of(step.describe() + " failed and is tried again: " + e.getMessage()));
+            }
+            cooldown.done(step);
+            LOG.infof("%s: %s", step.describe(), step.reason());
+            done.add(step);
+        }
+        return new Outcome(done, Optional.empty());
+    }
+
+    /** The slots of a RedisCluster whose migration was refused lately. */
+    public BlockedSlots blockedSlots(String clusterUid) {
+        return blockedSlots.of(clusterUid);
+    }
+
+    /** To be called when a RedisCluster is deleted. */
+    public void forget(String clusterUid) {
+        blockedSlots.forget(clusterUid);
+    }
+
+    private void execute(Step step, String namespace, ClusterCredentials credentials) {
+        if (step instanceof LabelRole labelRole) {
+            label(namespace, labelRole.node(), Labels.ROLE, labelRole.role());
+        } else if (step instanceof LabelShard labelShard) {
+            label(namespace, labelShard.node().node(), Labels.SHARD, String.valueOf(labelShard.shard()));
+        } else if (step instanceof Restart restart) {
+            delete(namespace, restart.pod());
+        } else if (step instanceof Switchover switchover) {
+            switchovers.execute(switchover, credentials, successor -> {
+                label(namespace, switchover.primary(), Labels.ROLE, Labels.REPLICA);
+                label(namespace, successor, Labels.ROLE, Labels.PRIMARY);
+            });
+        } else {
+            redis.execute(step, credentials);
+        }
+    }
+
+    /** Leaves a pod alone that has changed since it was observed; the next observation decides anew. */
+    private void delete(String namespace, RollingPod pod) {
+        try {
+            client.resource(new PodBuilder()
+                            .withNewMetadata()
+                            .withName(pod.name())
+                            .withNamespace(namespace)
+                            .endMetadata()
+                            .build())
+                    .lockResourceVersion(pod.version())
+                    .delete();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+    }
+
+    /** Fails when the pod is another one by now, so that a label is never given to a pod that was not looked at. */
+    private void label(String namespace, NodeView node, String label, String value) {
+        String patch = "[{\"op\": \"test\", \"path\": \"/metadata/uid\", \"value\": \"" + node.uid() + "\"},"
+                + " {\"op\": \"add\", \"path\": \"/metadata/labels/" + label.replace("/", "~1")
+                + "\", \"value\": \"" + value + "\"}]";
+        client.pods().inNamespace(namespace).withName(node.pod()).patch(PatchContext.of(PatchType.JSON), patch);
+    }
+}

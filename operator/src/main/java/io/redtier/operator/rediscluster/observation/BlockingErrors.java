@@ -1,0 +1,164 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.StatusDetails;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.AggregatedOperatorException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.config.RefusedDirectives;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.model.ReferencedSecrets;
+import io.redtier.operator.rediscluster.model.RetainedVolumes;
+import io.redtier.operator.status.ServerRefusal;
+import java.net.HttpURLConnection;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** Errors that keep a spec from being applied, for people. Stateless. */
+public final class BlockingErrors {
+
+    public static final String APPLY_FAILED = "ApplyFailed";
+
+    /** A part of the spec is not taken, although the RedisCluster itself was valid. */
+    public static final String APPLY_REFUSED = "ApplyRefused";
+
+    /** Objects of others have a name that the RedisCluster needs. */
+    public static final String NAME_TAKEN = "NameTaken";
+
+    private static final Logger LOG = Logger.getLogger(BlockingErrors.class);
+    private static final List<Class<? extends HasMetadata>> KINDS = List.of(
+            Service.class,
+            StatefulSet.class,
+            Deployment.class,
+            Secret.class,
+            ConfigMap.class,
+            PodDisruptionBudget.class,
+            NetworkPolicy.class);
+
+    private BlockingErrors() {}
+
+    /** What a person has to correct before the spec can be applied; until then what was applied earlier stays. */
+    static Optional<BlockingError> inSpec(
+            RedisCluster cluster, ReferencedSecrets secrets, Context<RedisCluster> context) {
+        Map<String, String> refused = RefusedDirectives.in(ClusterSpec.config(cluster));
+        Optional<BlockingError> password = Passwords.findGiven(cluster, secrets, context);
+        if (!refused.isEmpty()) {
+            return Optional.of(new BlockingError(
+                    "Refused",
+                    RefusedDirectives.describe(refused)
+                            + ". Nothing of this generation but its users is applied until then"));
+        }
+        return password.or(() -> ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class))
+                        .isEmpty()
+                ? RetainedVolumes.of(cluster, context).otherMode(cluster)
+                : Optional.empty());
+    }
+
+    /**
+     * Applies everything that belongs to the cluster, and says what was not taken. A failure stops nothing else: a
+     * primary that changes meanwhile must be followed whether a ConfigMap can be written or not.
+     */
+    public static Optional<BlockingError> applying(RedisCluster cluster, Context<RedisCluster> context) {
+        try {
+            context.managedWorkflowAndDependentResourceContext().reconcileManagedWorkflow();
+            return Optional.empty();
+        } catch (AggregatedOperatorException e) {
+            Collection<Exception> failures = e.getAggregatedExceptions().values();
+            return Optional.of(nameConflict(failures, cluster, context.getClient())
+                    .or(() -> refusal(failures))
+                    .orElseGet(() -> failure(e)));
+        }
+    }
+
+    private static BlockingError failure(AggregatedOperatorException e) {
+        LOG.warn("What belongs to a RedisCluster could not be applied", e);
+        return new BlockingError(
+                APPLY_FAILED, "applying the spec failed, it is tried again by itself: " + e.getMessage());
+    }
+
+    /** The error that follows from conflicts among {@code failures}; empty when a retry can overcome them. */
+    static Optional<BlockingError> nameConflict(
+            Collection<? extends Exception> failures, RedisCluster cluster, KubernetesClient client) {
+        return nameConflict(failures, cluster, (kind, name) -> client.resources(kind)
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withName(name)
+                .get());
+    }
+
+    /** The same with a given way to look at an object as it is now, which gives null where there is none. */
+    static Optional<BlockingError> nameConflict(
+            Collection<? extends Exception> failures,
+            RedisCluster cluster,
+            BiFunction<Class<? extends HasMetadata>, String, HasMetadata> now) {
+        String taken = failures.stream()
+                .flatMap(failure -> conflict(failure).stream())
+                .flatMap(details -> KINDS.stream()
+                        .filter(kind -> HasMetadata.getPlural(kind).equals(details.getKind()))
+                        .flatMap(kind -> Optional.ofNullable(now.apply(kind, details.getName())).stream()))
+                .filter(object -> !belongsTo(object, cluster))
+                .map(object -> object.getKind() + " " + object.getMetadata().getName())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return taken.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BlockingError(
+                        NAME_TAKEN,
+                        "not this RedisCluster's, which needs the name: " + taken + " in namespace "
+                                + cluster.getMetadata().getNamespace()
+                                + ". Delete or rename that, or create the RedisCluster under another name"));
+    }
+
+    private static Optional<StatusDetails> conflict(Exception failure) {
+        return failure instanceof KubernetesClientException refused
+                        && refused.getCode() == HttpURLConnection.HTTP_CONFLICT
+                        && refused.getStatus() != null
+                ? Optional.ofNullable(refused.getStatus().getDetails())
+                        .filter(details -> details.getKind() != null && details.getName() != null)
+                : Optional.empty();
+    }
+
+    private static boolean belongsTo(HasMetadata object, RedisCluster cluster) {
+        return object.getMetadata().getOwnerReferences().stream()
+                .map(OwnerReference::getUid)
+                .anyMatch(cluster.getMetadata().getUid()::equals);
+    }
+
+    /**
+     * Refusals of the API server, in words: a request above its limit, a change of what can't be changed, a quota, a policy
+     * of the namespace, a namespace that is being deleted. Empty when something else is among the failures, which is for a
+     * retry to overcome.
+     */
+    static Optional<BlockingError> refusal(Collection<? extends Exception> failures) {
+        if (failures.isEmpty() || !failures.stream().allMatch(ServerRefusal::is)) {
+            return Optional.empty();
+        }
+        String words = failures.stream()
+                .map(failure -> ServerRefusal.advice((KubernetesClientException) failure))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("; "));
+        return Optional.of(new BlockingError(
+                APPLY_REFUSED,
+                "the API server refuses a part of what the spec asks for, the rest is applied: " + words
+                        + ". Correct the spec, or what forbids it; it is tried again by itself"));
+    }
+}

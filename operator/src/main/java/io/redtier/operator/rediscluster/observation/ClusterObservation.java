@@ -1,0 +1,305 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
+import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.Deferred;
+import io.redtier.operator.rediscluster.plan.FailoverRequest;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.ReplicationGroup;
+import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Switchover;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
+import io.redtier.operator.rediscluster.redis.TopologyObserver;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate.Next;
+import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.rollout.SoleCopies;
+import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.operator.rediscluster.sentinel.Planner;
+import io.redtier.operator.rediscluster.sentinel.ScaleIn;
+import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
+import io.redtier.operator.rediscluster.sentinel.TopologyHealth;
+import io.redtier.operator.rediscluster.sentinel.TopologySpec;
+import io.redtier.operator.rediscluster.sharding.Resharding;
+import io.redtier.operator.rediscluster.sharding.ShardsView;
+import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
+import io.redtier.operator.rediscluster.sharding.SlotOwnership;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Observed nodes of a RedisCluster, and the plan that follows from them. Immutable.
+ *
+ * @param nodes one entry for every data pod that is wanted or exists
+ * @param plan what is to be done
+ * @param shortcomings what the topology lacks, a sentence each
+ * @param ownership who owns which slots; empty unless the mode is Cluster
+ * @param whole whether the topology lacks nothing that pods could be waiting for; a change of shards that has come to a
+ *     stand is nothing of that kind
+ * @param resizing whether the number of shards or replicas is being changed, which takes a while, and nothing is amiss
+ * @param dataPods how many data pods there have to be now; more than the spec asks for while one still has to hand over
+ * @param barred names of the pods that sentinels are not to promote
+ * @param failingOver whether a sentinel is promoting a replica
+ * @param groups the primaries that answer, each with those in sync with it
+ * @param sentinels addresses of the sentinels that answer
+ * @param quorum whether they could fail over
+ * @param sole data that would be lost with a pod
+ * @param later steps that wait for others, or for a person
+ * @param approvalNeeded what a person has to approve for that; empty when nothing
+ */
+public record ClusterObservation(
+        List<NodeView> nodes,
+        Plan plan,
+        List<String> shortcomings,
+        boolean whole,
+        Optional<SlotOwnership> ownership,
+        boolean resizing,
+        int dataPods,
+        Set<String> barred,
+        boolean failingOver,
+        List<ReplicationGroup> groups,
+        List<String> sentinels,
+        SentinelQuorum quorum,
+        SoleCopies sole,
+        List<Step> later,
+        Optional<Problem> approvalNeeded) {
+
+    /** Removes the last pods, by the number of replicas of the StatefulSet. */
+    record ScaleTo(int pods, String reason) implements Step {
+        @Override
+        public String describe() {
+            return "ScaleIn to " + pods + " data pods";
+        }
+    }
+
+    /**
+     * The same with what is to be done about pods of an earlier template.
+     *
+     * @param window when pods that serve may be replaced
+     * @param deadline the longest that a pod may take to serve
+     */
+    public ClusterObservation with(
+            RollingUpdate rollingUpdate, MaintenanceWindow window, Duration deadline, Instant now) {
+        Next next = rollingUpdate
+                .brokenSentinels(quorum.cutOff(), groups)
+                .orElseGet(() -> rollingUpdate.next(isCalm(), whole, loading(), groups, sole));
+        Predicate<Step> waits = step -> window.holds(step)
+                && !(rollingUpdate.restartsSentinel(step) && window.allows(Disruption.SENTINEL_RESTART));
+        return with(
+                Stream.concat(plan.steps().stream(), next.steps().stream().filter(waits.negate()))
+                        .toList(),
+                Stream.of(next.held().stream(), later.stream(), deferred(next.steps(), waits))
+                        .flatMap(all -> all)
+                        .toList(),
+                next.problem()
+                        .or(() -> later.size() == deferred().size()
+                                ? Optional.empty()
+                                : rollingUpdate.withoutReplicas(sole, loading(), deadline, now)));
+    }
+
+    private static Stream<Step> deferred(List<Step> steps, Predicate<Step> waits) {
+        return steps.stream().filter(waits).map(Deferred::of);
+    }
+
+    /** The same without the steps that wait for the maintenance window. */
+    public ClusterObservation defer(MaintenanceWindow window) {
+        return with(
+                plan.steps().stream().filter(step -> !window.holds(step)).toList(),
+                Stream.concat(later.stream(), deferred(plan.steps(), window::holds))
+                        .toList(),
+                approvalNeeded);
+    }
+
+    /** The same with what waits for the maintenance window and is no step of a plan yet. */
+    public ClusterObservation withDeferred(List<Deferred> changes) {
+        return with(
+                plan.steps(), Stream.concat(later.stream(), changes.stream()).toList(), approvalNeeded);
+    }
+
+    /** What waits for the maintenance window. */
+    public List<Deferred> deferred() {
+        return later.stream()
+                .filter(Deferred.class::isInstance)
+                .map(Deferred.class::cast)
+                .toList();
+    }
+
+    /** The same with the failover that a person asks for, once there is nothing else to do. */
+    public ClusterObservation with(Optional<FailoverRequest> request) {
+        return request.filter(one -> isCalm())
+                .flatMap(one -> one.step(groups))
+                .map(step -> with(List.of(step), later, approvalNeeded))
+                .orElse(this);
+    }
+
+    /** The same with one more step. */
+    public ClusterObservation with(Step step) {
+        return with(Stream.concat(plan.steps().stream(), Stream.of(step)).toList(), later, approvalNeeded);
+    }
+
+    private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {
+        return new ClusterObservation(
+                nodes,
+                new Plan(plan.primary(), steps, plan.problems()),
+                shortcomings,
+                whole,
+                ownership,
+                resizing,
+                dataPods,
+                barred,
+                failingOver,
+                groups,
+                sentinels,
+                quorum,
+                sole,
+                newLater,
+                newApproval);
+    }
+
+    /** A scale-in that is refused for want of memory may need new pods to have more of it. */
+    private boolean isCalm() {
+        return plan.steps().isEmpty() && plan.problems().stream().allMatch(ClusterObservation::isStandstill);
+    }
+
+    static boolean isStandstill(Problem problem) {
+        return Resharding.STANDSTILL.contains(problem.reason());
+    }
+
+    public Set<String> primaries() {
+        return groups.stream().map(ReplicationGroup::primary).collect(Collectors.toSet());
+    }
+
+    /**
+     * All nodes but those that still are primaries under Sentinel while another one takes, or has taken, their place:
+     * what keeps them from acknowledging writes must not be set back.
+     */
+    List<NodeView> undisputed() {
+        return ownership.isPresent()
+                ? nodes
+                : nodes.stream()
+                        .filter(node ->
+                                !node.isPrimary() || !failingOver && primaries().contains(node.pod()))
+                        .toList();
+    }
+
+    /** Names of the pods that read their data set from disk or from their primary, which may take any time. */
+    public Set<String> loading() {
+        return nodes.stream()
+                .filter(node -> node.state() == State.LOADING || node.data().copying())
+                .map(NodeView::pod)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * @param needsCopies see {@link Rollout#needsCopies}
+     * @param blocked slots whose migration was refused
+     * @param readings takes what the nodes say of their directives
+     */
+    static ClusterObservation observe(
+            RedisCluster cluster,
+            ClusterPods pods,
+            ClusterCredentials credentials,
+            TopologyObserver observer,
+            boolean needsCopies,
+            BlockedSlots blocked,
+            ObservedNodeConfig readings) {
+        return ClusterSpec.isSharded(cluster)
+                ? ShardedObservation.of(
+                        cluster,
+                        new ShardsView(
+                                observer.observeShards(credentials, pods.data(), readings)
+                                        .nodes(),
+                                blocked),
+                        pods.dataReplicas(),
+                        needsCopies)
+                : of(
+                        cluster,
+                        observer.observe(
+                                credentials,
+                                pods.data(),
+                                pods.sentinels(),
+                                ClusterPods.lastPrimary(cluster.getStatus()).orElse(""),
+                                Optional.ofNullable(cluster.getStatus())
+                                        .map(RedisClusterStatus::getLastPrimaryIp)
+                                        .orElse(""),
+                                readings),
+                        pods.dataReplicas());
+    }
+
+    /** @param dataReplicas number of data pods that the StatefulSet is to have so far; 0 while there is none */
+    public static ClusterObservation of(RedisCluster cluster, ClusterView view, int dataReplicas) {
+        TopologySpec spec = ClusterSpec.topology(cluster);
+        Plan plan = ScaleIn.relocateFirst(Planner.plan(view, spec), view, spec);
+        ScaleIn scaleIn = new ScaleIn(view, spec, plan.primary(), dataReplicas);
+        List<ReplicationGroup> groups = scaleIn.primary().stream()
+                .map(primary -> replicationGroup(primary, scaleIn))
+                .toList();
+        if (plan.steps().isEmpty() && plan.problems().isEmpty() && scaleIn.primaryGoes()) {
+            List<Step> handover = groups.stream()
+                    .flatMap(group -> group.handover().apply("its pod is one too many and goes").stream())
+                    .toList();
+            plan = new Plan(plan.primary(), handover, plan.problems());
+        }
+        List<String> shortcomings = new ArrayList<>(TopologyHealth.shortcomings(view, spec, plan.primary()));
+        SentinelQuorum quorum = SentinelQuorum.of(view, spec, plan.primary());
+        quorum.problem().ifPresent(shortcomings::add);
+        boolean resizing = shortcomings.isEmpty() && scaleIn.describe().isPresent();
+        scaleIn.describe().ifPresent(shortcomings::add);
+        return new ClusterObservation(
+                view.nodes(),
+                plan,
+                shortcomings,
+                shortcomings.isEmpty(),
+                Optional.empty(),
+                resizing,
+                scaleIn.podsNeeded(),
+                scaleIn.barred(),
+                view.watches().anyMatch(Watch::failingOver),
+                groups,
+                view.livingSentinels().map(SentinelView::ip).toList(),
+                quorum,
+                DataAtRisk.of(cluster, view.nodes()),
+                List.of(),
+                Optional.empty());
+    }
+
+    /** The sentinels choose the replica, so all candidates have to be close behind. */
+    private static ReplicationGroup replicationGroup(NodeView primary, ScaleIn scaleIn) {
+        ClusterView view = scaleIn.view();
+        List<NodeView> replicas = scaleIn.failoverCandidates();
+        Set<String> addresses = replicas.stream().map(NodeView::ip).collect(Collectors.toSet());
+        boolean calm = view.watches().allMatch(Watch::isCalm)
+                && replicas.stream().allMatch(replica -> replica.isCloseBehind(primary));
+        Optional<SentinelView> sentinel = view.livingSentinels()
+                .filter(one -> calm && one.watches(primary.ip()))
+                .filter(one -> one.watch()
+                        .map(Watch::candidates)
+                        .filter(all -> !all.isEmpty() && addresses.containsAll(all))
+                        .isPresent())
+                .findFirst();
+        return new ReplicationGroup(
+                primary.pod(),
+                view.nodes().stream()
+                        .filter(node -> node.isInSyncWith(primary))
+                        .map(NodeView::pod)
+                        .toList(),
+                reason -> sentinel.map(one -> new Switchover(primary, replicas, one, reason)));
+    }
+}

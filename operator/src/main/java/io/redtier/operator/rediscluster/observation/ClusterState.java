@@ -1,0 +1,111 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.sharding.Shard;
+import io.redtier.operator.rediscluster.sharding.SlotOwnership;
+import io.redtier.operator.rediscluster.sharding.Slots;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * State of a RedisCluster in one reconciliation, from which its status and Events follow. Immutable.
+ *
+ * @param error what keeps the spec from being applied; empty when it was applied
+ * @param rollout how far pods of a newer template have replaced those of an earlier one
+ * @param observation what the nodes said, and what was to be done about it
+ * @param readyPods names of the pods that are ready
+ * @param failure what went wrong in carrying out the plan; empty when nothing did
+ * @param barrier what keeps clients from a primary that takes writes; empty when nothing does
+ */
+public record ClusterState(
+        Optional<BlockingError> error,
+        Rollout rollout,
+        ClusterObservation observation,
+        Set<String> readyPods,
+        Optional<String> failure,
+        Optional<BlockingError> barrier) {
+
+    /** Before the plan is carried out. */
+    public static ClusterState of(
+            Optional<BlockingError> error, Rollout rollout, ClusterObservation nodes, ClusterPods pods) {
+        return new ClusterState(error, rollout, nodes, pods.ready(), Optional.empty(), Optional.empty());
+    }
+
+    /** The same after the plan was carried out. */
+    public ClusterState with(Optional<String> failed, Optional<BlockingError> barrierNow) {
+        return new ClusterState(error, rollout, observation, readyPods, failed, barrierNow);
+    }
+
+    public List<NodeView> nodes() {
+        return observation.nodes();
+    }
+
+    public Plan plan() {
+        return observation.plan();
+    }
+
+    public List<String> shortcomings() {
+        return observation.shortcomings();
+    }
+
+    /** The nodes that answer, and report that they do not serve all clients. */
+    public List<NodeView> limited() {
+        return nodes().stream()
+                .filter(node -> node.isUp() && node.issue().isPresent())
+                .toList();
+    }
+
+    /** Whether pods of an earlier template still run. */
+    public boolean rollingOut() {
+        return rollout.isUnderWay();
+    }
+
+    /** The node that takes all writes, as far as its own word goes; empty in mode Cluster. */
+    public Optional<NodeView> primary() {
+        return plan().primary().filter(NodeView::isPrimary);
+    }
+
+    /** The shards whose primary is ready; empty unless the mode is Cluster. */
+    public List<Shard> servingShards() {
+        return observation.ownership().map(SlotOwnership::shards).orElse(List.of()).stream()
+                .filter(shard -> readyPods.contains(shard.primary().pod()))
+                .toList();
+    }
+
+    /** Whether clients can write now, by the way that the binding Secret names. */
+    public boolean takesWrites() {
+        return serves() && barrier.isEmpty();
+    }
+
+    /** Whether the primary, or all primaries, of the cluster are ready. */
+    public boolean serves() {
+        return observation.ownership().isEmpty()
+                ? primary().filter(node -> readyPods.contains(node.pod())).isPresent()
+                : servingShards().stream()
+                                .mapToInt(shard -> shard.slots().count())
+                                .sum()
+                        == Slots.COUNT;
+    }
+
+    /** Names the primaries, for people; only while there are any. */
+    public String whoServes() {
+        return observation.ownership().isEmpty()
+                ? primary().orElseThrow().pod() + " takes writes"
+                : servingShards().size() + " primaries take writes for all " + Slots.COUNT + " slots";
+    }
+
+    public boolean isHealthy() {
+        return serves()
+                && shortcomings().isEmpty()
+                && plan().steps().isEmpty()
+                && plan().problems().isEmpty()
+                && failure.isEmpty()
+                && limited().isEmpty()
+                && nodes().stream().allMatch(node -> readyPods.contains(node.pod()));
+    }
+}

@@ -1,0 +1,141 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.config.ConfigChange;
+import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.execution.LiveConfigSync;
+import io.redtier.operator.rediscluster.execution.LiveConfigSync.SyncResult;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
+import io.redtier.operator.rediscluster.resources.NodeConfig;
+import io.redtier.operator.rediscluster.tls.TlsDirectives;
+import io.redtier.operator.rediscluster.tls.TlsMove;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reconciles Redis' directives on running nodes; one object for each reconciliation. Not thread-safe. */
+public final class ConfigReconciliation {
+
+    private final RedisCluster cluster;
+    private final Context<RedisCluster> context;
+    private final TlsMove tls;
+    private final ConfigChange change;
+    private final ObservedNodeConfig readings;
+
+    /**
+     * @param tls how the nodes are to be spoken to
+     * @param users whether nodes are to be asked for their users, too
+     * @param load the same for their load
+     */
+    ConfigReconciliation(
+            RedisCluster cluster, Context<RedisCluster> context, TlsMove tls, boolean users, boolean load) {
+        this.cluster = cluster;
+        this.context = context;
+        this.tls = tls;
+        this.change = NodeConfig.change(cluster, context, tls.on(), Set.of());
+        Set<String> names = new TreeSet<>(change.names());
+        names.add(RedisConf.MAXMEMORY);
+        names.add(RedisConf.PRIORITY);
+        names.add(RedisConf.REPLICAS_TO_WRITE);
+        this.readings = new ObservedNodeConfig(names, users, load);
+    }
+
+    /** To be filled while the nodes are asked. */
+    public ObservedNodeConfig readings() {
+        return readings;
+    }
+
+    /**
+     * How it went.
+     *
+     * @param refusal what Redis refuses; empty when it takes all
+     * @param accepted what the objects are to carry; empty when something was refused, or nothing was tried
+     * @param done what was set on nodes
+     * @param unknown directives that the spec names and the servers of this version do not have, each with what to do
+     */
+    public record Result(
+            Optional<BlockingError> refusal, Optional<AcceptedConfig> accepted, List<Step> done, List<String> unknown) {
+
+        static Result none() {
+            return new Result(Optional.empty(), Optional.empty(), List.of(), List.of());
+        }
+
+        public Result with(List<? extends Step> more) {
+            List<Step> all = new ArrayList<>(done);
+            all.addAll(more);
+            return new Result(refusal, accepted, all, unknown);
+        }
+    }
+
+    /** Gives the nodes what the spec asks for. */
+    public Result apply(
+            LiveConfigSync liveConfig,
+            ClusterCredentials credentials,
+            ClusterObservation observation,
+            ClusterPods pods) {
+        List<NodeView> nodes = observation.undisputed();
+        SyncResult synced = liveConfig.sync(
+                credentials,
+                change,
+                nodes,
+                readings,
+                RedisConf.byPod(cluster, context.getSecondaryResources(Pod.class), observation.barred(), readings::of));
+        List<String> unknown = synced.unknown().entrySet().stream()
+                .map(entry -> "spec.config." + entry.getKey() + ": there is no such directive in " + entry.getValue()
+                        + "; remove it")
+                .toList();
+        Result result = new Result(
+                synced.refusal().map(message -> new BlockingError("Refused", message)),
+                Optional.empty(),
+                List.copyOf(synced.done()),
+                unknown);
+        if (result.refusal().isPresent()) {
+            return result;
+        }
+        // Nodes that serve and can't be asked now must not find something in their file that they would not start with.
+        boolean untried = !synced.asked() && !pods.ready().isEmpty();
+        ConfigChange taken = untried
+                ? change.withPreviousDirectives()
+                : NodeConfig.change(cluster, context, tls.on(), synced.learned());
+        AcceptedConfig untold = AcceptedConfig.of(
+                taken,
+                synced.everywhere() && nodes.size() == observation.nodes().size());
+        AcceptedConfig accepted = tls.since()
+                .map(at -> untold.withNote(TlsMove.SINCE, at.toString()))
+                .orElse(untold);
+        return new Result(Optional.empty(), Optional.of(accepted), result.done(), unknown);
+    }
+
+    /** How the nodes are to be spoken to. */
+    public TlsMove tls() {
+        return tls;
+    }
+
+    /** Whether clients are to use TLS after {@link #apply} has had {@code result}. */
+    public boolean speaksTls(Result result) {
+        return TlsDirectives.areOn(result.accepted().map(AcceptedConfig::live).orElse(change.inForce()));
+    }
+
+    /** While the spec can't be applied: has a primary take writes again after an interrupted failover. */
+    public List<? extends Step> allowWrites(
+            LiveConfigSync liveConfig, ClusterCredentials credentials, ClusterObservation observation) {
+        if (!ClusterSpec.hasSentinels(cluster)) {
+            return List.of();
+        }
+        Map<String, String> open =
+                Map.of(RedisConf.REPLICAS_TO_WRITE, change.inForce().getOrDefault(RedisConf.REPLICAS_TO_WRITE, "0"));
+        return liveConfig.apply(credentials, observation.undisputed(), readings, open);
+    }
+}

@@ -1,0 +1,166 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.connection.Transport;
+import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
+import io.redtier.operator.rediscluster.execution.PlanExecution;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
+import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.model.AppliedTopology;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ReferencedSecrets;
+import io.redtier.operator.rediscluster.model.RetainedVolumes;
+import io.redtier.operator.rediscluster.model.Zones;
+import io.redtier.operator.rediscluster.podtemplate.PodTemplateCheck;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.TopologyObserver;
+import io.redtier.operator.rediscluster.resources.NodeConfig;
+import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.TlsMove;
+import io.redtier.operator.rediscluster.users.UserReconciliation;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Observes a RedisCluster: its spec, its pods, and what each node says. Thread-safe. */
+public final class ObservationStep {
+
+    private final TopologyObserver observer;
+    private final PlanExecution execution;
+    private final ReferencedSecrets secrets;
+    private final PodTemplateCheck podTemplates;
+    private final UserReconciliation users;
+    private final Certificates certificates;
+    private final PeakMeter peaks;
+    private final Clock clock;
+    private final Duration fileRefresh;
+    private final Zones zones = new Zones();
+
+    /** @param fileRefresh how long it takes until pods have a changed file */
+    public ObservationStep(
+            TopologyObserver observer,
+            PlanExecution execution,
+            ReferencedSecrets secrets,
+            PodTemplateCheck podTemplates,
+            UserReconciliation users,
+            Certificates certificates,
+            PeakMeter peaks,
+            Clock clock,
+            Duration fileRefresh) {
+        this.observer = observer;
+        this.execution = execution;
+        this.secrets = secrets;
+        this.podTemplates = podTemplates;
+        this.users = users;
+        this.certificates = certificates;
+        this.peaks = peaks;
+        this.clock = clock;
+        this.fileRefresh = fileRefresh;
+    }
+
+    /**
+     * Observed state of a RedisCluster, as one step of a reconciliation passes it to the next.
+     *
+     * @param error what keeps the spec from being applied; empty when nothing does
+     * @param credentials for its nodes
+     * @param config compares Redis' directives
+     * @param configured what the nodes made of these
+     * @param needsCopies whether a rollout needs the replicas that the spec asks for no more
+     * @param pods its pods
+     * @param nodes what follows from what their nodes say
+     */
+    public record Observed(
+            Optional<BlockingError> error,
+            ClusterCredentials credentials,
+            ConfigReconciliation config,
+            ConfigReconciliation.Result configured,
+            boolean needsCopies,
+            ClusterPods pods,
+            ClusterObservation nodes) {
+
+        public Observed with(ConfigReconciliation.Result result) {
+            return new Observed(error, credentials, config, result, needsCopies, pods, nodes);
+        }
+    }
+
+    public Observed observe(RedisCluster cluster, MaintenanceWindow window, Context<RedisCluster> context) {
+        // What the nodes hold says how many of them may go, and what they make of a change whether it goes on.
+        return observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, context);
+    }
+
+    /** The same for an operator that does not act yet: whatever takes long the first time is done then. */
+    public void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
+        observe(cluster, false, false, MaintenanceWindow.ALWAYS, context);
+    }
+
+    private Observed observe(
+            RedisCluster cluster,
+            boolean needsCopies,
+            boolean acts,
+            MaintenanceWindow window,
+            Context<RedisCluster> context) {
+        Optional<BlockingError> certificate = certificates.prepare(cluster, acts, context);
+        Optional<BlockingError> error = BlockingErrors.inSpec(cluster, secrets, context)
+                .or(() -> certificate)
+                .or(() -> podTemplates.error(cluster, context.getClient()));
+        users.prepare(cluster, acts, context);
+        TlsMove tls =
+                NodeConfig.tls(cluster, window.allows(Disruption.TLS_SWITCH), context, clock.instant(), fileRefresh);
+        ClusterCredentials credentials = users.credentials(cluster, context).by(transport(cluster, tls, context));
+        boolean readsUsers = acts && users.isDue(cluster, pods(cluster, context), context);
+        boolean readsLoad = cluster.getSpec().getAutoscaling() != null
+                || acts && peaks.isDue(cluster.getMetadata().getUid());
+        ConfigReconciliation config = new ConfigReconciliation(cluster, context, tls, readsUsers, readsLoad);
+        return observe(cluster, error, credentials, config, needsCopies, context);
+    }
+
+    /**
+     * While an error blocks the spec, plans are made for the one that was applied last; on retained volumes by what is
+     * noted of them.
+     */
+    public Observed observe(
+            RedisCluster cluster,
+            Optional<BlockingError> error,
+            ClusterCredentials credentials,
+            ConfigReconciliation config,
+            boolean needsCopies,
+            Context<RedisCluster> context) {
+        RedisCluster wanted = RetainedVolumes.of(cluster, context)
+                .withLastPrimary(error.isEmpty() ? cluster : AppliedTopology.inForce(cluster, context));
+        ClusterPods pods = pods(wanted, context);
+        ClusterObservation nodes = ClusterObservation.observe(
+                wanted,
+                pods,
+                credentials,
+                observer,
+                needsCopies,
+                execution.blockedSlots(cluster.getMetadata().getUid()),
+                config.readings());
+        return new Observed(error, credentials, config, ConfigReconciliation.Result.none(), needsCopies, pods, nodes);
+    }
+
+    private ClusterPods pods(RedisCluster cluster, Context<RedisCluster> context) {
+        return ClusterPods.of(
+                cluster,
+                context.getSecondaryResources(StatefulSet.class),
+                context.getSecondaryResources(Pod.class),
+                context.getSecondaryResources(PersistentVolumeClaim.class),
+                pod -> zones.of(pod, context.getClient()));
+    }
+
+    private static Transport transport(RedisCluster cluster, TlsMove tls, Context<RedisCluster> context) {
+        return Certificates.files(context)
+                .filter(files -> tls.on() || tls.since().isPresent())
+                .map(files -> Transport.tls(
+                        files.trusted(), ClusterNames.host(cluster, ClusterNames.primary(cluster)), files.identity()))
+                .map(secure -> tls.since().isPresent() ? secure.orPlain() : secure)
+                .orElse(Transport.PLAIN);
+    }
+}

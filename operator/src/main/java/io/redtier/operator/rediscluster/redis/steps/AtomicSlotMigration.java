@@ -1,0 +1,157 @@
+package io.redtier.operator.rediscluster.redis.steps;
+
+import io.redtier.operator.rediscluster.redis.ReplicationKey;
+import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jboss.logging.Logger;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Atomic slot migration, which Valkey does by itself from version 9 on: the target copies the keys while clients use
+ * them on the source, and then becomes the owner of all of them at once. What runs is asked of the source, so it does
+ * not matter which operator began it. One use, by one thread.
+ */
+final class AtomicSlotMigration {
+
+    private static final Logger LOG = Logger.getLogger(AtomicSlotMigration.class);
+
+    private static final long LOOK_MILLIS = 20;
+
+    /** For so long after a failure slots are moved key by key: a try may copy gigabytes before it fails again. */
+    private static final long PAUSE_SECONDS = 60;
+
+    /** While it is in one of these states, the source has yet to read as whom it logs in to the target. */
+    private static final Set<String> BEFORE_LOGIN = Set.of("connecting", "sending-auth-command");
+
+    private final Jedis from;
+    private final Jedis to;
+    private final MoveSlots step;
+    private final List<String> login;
+    private final long end = System.nanoTime() + SlotMigrator.PIECE.toNanos();
+
+    /** @param login the words of MIGRATE by which the source logs in to the target; none where anybody may */
+    AtomicSlotMigration(Jedis from, Jedis to, MoveSlots step, List<String> login) {
+        this.from = from;
+        this.to = to;
+        this.step = step;
+        this.login = login;
+    }
+
+    /** One line of CLUSTER GETSLOTMIGRATIONS. */
+    private record Migration(String target, String state, String message, long updated) {
+
+        static Migration of(Map<String, Object> fields) {
+            return new Migration(
+                    String.valueOf(fields.get("target_node")),
+                    String.valueOf(fields.get("state")),
+                    String.valueOf(fields.get("message")),
+                    (Long) fields.get("last_update_time"));
+        }
+
+        boolean hasFailed() {
+            return state.equals("failed") || state.equals("cancelled");
+        }
+
+        boolean runs() {
+            return !hasFailed() && !state.equals("success");
+        }
+    }
+
+    /**
+     * Begins to move the slots, or finds what was begun before, and waits for it as long as time allows. It goes on
+     * without anybody who waits.
+     *
+     * @return false if the slots have to be moved in another way, since the servers do not offer it, refuse it or have
+     *     failed
+     */
+    boolean move() {
+        if (!isOffered(from) || !isOffered(to)) {
+            return false;
+        }
+        Optional<Migration> last = last();
+        if (last.filter(Migration::hasFailed).filter(this::isRecent).isPresent()) {
+            return false;
+        }
+        if (last.filter(Migration::runs).isEmpty() && !begin()) {
+            return false;
+        }
+        last = awaitNo(Migration::runs);
+        last.filter(Migration::hasFailed)
+                .ifPresent(failed -> LOG.warnf(
+                        "The atomic slot migration from %s to %s has failed: %s",
+                        step.from().pod(), step.to().pod(), failed.message()));
+        return last.filter(Migration::hasFailed).isEmpty();
+    }
+
+    private static boolean isOffered(Jedis node) {
+        List<?> commands = (List<?>) node.sendCommand(Command.COMMAND, "INFO", "cluster|migrateslots");
+        return commands.get(0) != null;
+    }
+
+    /** @return whether it has begun */
+    private boolean begin() {
+        // Keys that went ahead before both nodes of an earlier move failed. Valkey 9.1.2 crashes when it is to import
+        // such a slot.
+        if (!SlotMigrator.filled(to, step.slots()).isEmpty()) {
+            return false;
+        }
+        List<String> words = new ArrayList<>(List.of("MIGRATESLOTS", "SLOTSRANGE"));
+        for (int[] range : step.slots().ranges()) {
+            words.add(String.valueOf(range[0]));
+            words.add(String.valueOf(range[1]));
+        }
+        words.addAll(List.of("NODE", step.to().id()));
+        try {
+            ReplicationKey.replaceWhile(from, login, () -> {
+                from.sendCommand(Command.CLUSTER, words.toArray(String[]::new));
+                awaitNo(migration -> BEFORE_LOGIN.contains(migration.state()));
+            });
+            return true;
+        } catch (JedisDataException e) {
+            // Such as: slots are marked, since a move key by key is not finished, or a module does not allow it.
+            LOG.infof(
+                    "%s does not begin an atomic slot migration: %s",
+                    step.from().pod(), e.getMessage());
+            return false;
+        }
+    }
+
+    private boolean isRecent(Migration migration) {
+        return Long.parseLong(from.time().get(0)) - migration.updated() < PAUSE_SECONDS;
+    }
+
+    /** The last one to the target; the source names the latest first. */
+    private Optional<Migration> last() {
+        List<?> all = (List<?>) from.sendCommand(Command.CLUSTER, "GETSLOTMIGRATIONS");
+        return all.stream()
+                .map(BuilderFactory.ENCODED_OBJECT_MAP::build)
+                .filter(fields -> "EXPORT".equals(fields.get("operation")))
+                .map(Migration::of)
+                .filter(migration -> migration.target().equals(step.to().id()))
+                .findFirst();
+    }
+
+    /** The last one when it is no more as {@code unfinished} says, or when time is up. */
+    private Optional<Migration> awaitNo(Predicate<Migration> unfinished) {
+        Optional<Migration> last = last();
+        while (last.filter(unfinished).isPresent() && System.nanoTime() < end) {
+            try {
+                Thread.sleep(LOOK_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new JedisException("interrupted", e);
+            }
+            last = last();
+        }
+        return last;
+    }
+}

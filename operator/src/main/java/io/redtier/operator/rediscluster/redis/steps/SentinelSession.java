@@ -1,0 +1,128 @@
+package io.redtier.operator.rediscluster.redis.steps;
+
+import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.Info;
+import io.redtier.operator.rediscluster.redis.NodeIdentity;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Session with one sentinel for the time of a failover, which reconnects after a failure. Not thread-safe. */
+final class SentinelSession implements AutoCloseable {
+
+    /** What a failover goes through before a replica is told to lead. */
+    private static final Set<String> BEFORE_PROMOTION = Set.of("wait_start", "select_slave", "send_slaveof_noone");
+
+    private final Connections connections;
+    private final SentinelView sentinel;
+    private final ClusterCredentials credentials;
+    private Jedis jedis;
+
+    SentinelSession(Connections connections, SentinelView sentinel, ClusterCredentials credentials) {
+        this.connections = connections;
+        this.sentinel = sentinel;
+        this.credentials = credentials;
+    }
+
+    /**
+     * The connection, which stays this object's own.
+     *
+     * @throws JedisException if the sentinel does not answer or is another one by now
+     */
+    Jedis open() {
+        if (jedis == null) {
+            Jedis fresh = connections.sentinel(sentinel.ip(), credentials);
+            try {
+                NodeIdentity.require(fresh, credentials, sentinel.pod(), sentinel.uid());
+            } catch (RuntimeException e) {
+                fresh.close();
+                throw e;
+            }
+            jedis = fresh;
+        }
+        return jedis;
+    }
+
+    /** Where the primary is by its word; empty when it does not answer now. */
+    Optional<String> primaryAddress() {
+        try {
+            return Optional.of(open().sentinelGetMasterAddrByName(credentials.clusterName())
+                    .get(0));
+        } catch (JedisException e) {
+            close();
+            return Optional.empty();
+        }
+    }
+
+    /** How far a failover has come that it was asked for. */
+    enum Progress {
+        /** It has not begun, or was given up. */
+        NONE,
+        /** It has begun, and nothing happens: in TILT a sentinel does not act. No replica was promoted. */
+        HALTED,
+        /** It goes on, or is done, or the sentinel does not answer now. */
+        POSSIBLE
+    }
+
+    /** @param ip where the primary was */
+    Progress progress(String ip) {
+        try {
+            Map<String, String> primary = open().sentinelMaster(credentials.clusterName());
+            if (!ip.equals(primary.get("ip"))) {
+                return Progress.POSSIBLE;
+            }
+            if (!flags(primary).contains("failover_in_progress")) {
+                return Progress.NONE;
+            }
+            return BEFORE_PROMOTION.contains(primary.getOrDefault("failover-state", "")) && isTilted(open())
+                    ? Progress.HALTED
+                    : Progress.POSSIBLE;
+        } catch (JedisException e) {
+            close();
+            return Progress.POSSIBLE;
+        }
+    }
+
+    /** Ends a failover that has not promoted anybody, which a sentinel would else carry out when its TILT is over. */
+    void forgetFailover() {
+        open().sentinelReset(credentials.clusterName());
+    }
+
+    /** Whether it has lost its sense of time: for 30 s it says OK to a failover then and does nothing. */
+    static boolean isTilted(Jedis sentinel) {
+        return Info.parse(sentinel.info("sentinel")).isTilted();
+    }
+
+    /**
+     * Whether it says that the primary is at {@code ip}, and nothing that speaks for a failover, by itself or by another
+     * sentinel; false when it does not answer.
+     */
+    boolean isCalmlyWatching(String ip) {
+        try {
+            Map<String, String> primary = open().sentinelMaster(credentials.clusterName());
+            return ip.equals(primary.get("ip"))
+                    && Collections.disjoint(flags(primary), List.of("s_down", "o_down", "failover_in_progress"));
+        } catch (JedisException e) {
+            close();
+            return false;
+        }
+    }
+
+    private static List<String> flags(Map<String, String> primary) {
+        return List.of(primary.getOrDefault("flags", "").split(","));
+    }
+
+    @Override
+    public void close() {
+        if (jedis != null) {
+            jedis.close();
+            jedis = null;
+        }
+    }
+}

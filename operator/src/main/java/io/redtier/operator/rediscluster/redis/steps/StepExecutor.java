@@ -1,0 +1,127 @@
+package io.redtier.operator.rediscluster.redis.steps;
+
+import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.SentinelSettings;
+import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Step.Configure;
+import io.redtier.operator.rediscluster.plan.Step.Monitor;
+import io.redtier.operator.rediscluster.plan.Step.Promote;
+import io.redtier.operator.rediscluster.plan.Step.Replicate;
+import io.redtier.operator.rediscluster.plan.Step.Reset;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.NodeIdentity;
+import io.redtier.operator.rediscluster.sharding.ShardStep;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import redis.clients.jedis.Jedis;
+
+/** Executes steps on Redis nodes and sentinels. Each can be repeated. Thread-safe. */
+@ApplicationScoped
+public class StepExecutor {
+
+    private final Connections connections;
+    private final ShardStepExecutor shards;
+
+    public StepExecutor(Connections connections) {
+        this.connections = connections;
+        this.shards = new ShardStepExecutor(connections);
+    }
+
+    /**
+     * Carries out one step.
+     *
+     * @throws redis.clients.jedis.exceptions.JedisException if a node does not answer, refuses, or is not the one it
+     *     was; nothing can be said then about whether the step took effect
+     * @throws IllegalArgumentException for a step that is not about Redis
+     */
+    public void execute(Step step, ClusterCredentials credentials) {
+        if (step instanceof ShardStep shardStep) {
+            shards.execute(shardStep, credentials);
+        } else if (step instanceof Promote promote) {
+            try (Jedis jedis = node(promote.node(), credentials)) {
+                jedis.replicaofNoOne();
+            }
+        } else if (step instanceof Replicate replicate) {
+            replicate(replicate, credentials);
+        } else if (step instanceof Monitor monitor) {
+            monitor(monitor, credentials);
+        } else if (step instanceof Configure configure) {
+            try (Jedis jedis = sentinel(configure.sentinel(), credentials)) {
+                jedis.sentinelSet(credentials.clusterName(), parameters(configure.settings(), credentials));
+            }
+        } else if (step instanceof Reset reset) {
+            // SENTINEL RESET forgets as well, but then knows no replica before its next INFO, for up to 10 s.
+            Watch watch = reset.sentinel().watch().orElseThrow();
+            watch(reset.sentinel(), watch.ip(), watch.settings(), credentials);
+        } else {
+            throw new IllegalArgumentException("not a step about Redis: " + step);
+        }
+    }
+
+    private void replicate(Replicate step, ClusterCredentials credentials) {
+        confirm(step.primary(), credentials);
+        try (Jedis replica = node(step.node(), credentials)) {
+            replica.replicaof(step.primary().ip(), RedisPorts.REDIS);
+        }
+    }
+
+    private void monitor(Monitor step, ClusterCredentials credentials) {
+        confirm(step.primary(), credentials);
+        watch(step.sentinel(), step.primary().ip(), step.settings(), credentials);
+    }
+
+    /** Lets a sentinel begin anew with this primary. */
+    private void watch(
+            SentinelView sentinel, String primary, SentinelSettings settings, ClusterCredentials credentials) {
+        try (Jedis jedis = sentinel(sentinel, credentials)) {
+            if (sentinel.watch().isPresent()) {
+                jedis.sentinelRemove(credentials.clusterName());
+            }
+            jedis.sentinelMonitor(credentials.clusterName(), primary, RedisPorts.REDIS, settings.quorum());
+            jedis.sentinelSet(credentials.clusterName(), parameters(settings, credentials));
+        }
+    }
+
+    /** Nobody is pointed at an address that has not just shown whose it is. */
+    private void confirm(NodeView primary, ClusterCredentials credentials) {
+        node(primary, credentials).close();
+    }
+
+    private static Map<String, String> parameters(SentinelSettings settings, ClusterCredentials credentials) {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        credentials.internal().ifPresent(passwords -> {
+            parameters.put("auth-user", Owner.SENTINEL.user());
+            parameters.put("auth-pass", passwords.of(Owner.SENTINEL));
+        });
+        parameters.put("quorum", String.valueOf(settings.quorum()));
+        parameters.put("down-after-milliseconds", String.valueOf(settings.downAfterMillis()));
+        parameters.put("failover-timeout", String.valueOf(settings.failoverTimeoutMillis()));
+        parameters.put("parallel-syncs", String.valueOf(settings.parallelSyncs()));
+        return parameters;
+    }
+
+    private Jedis node(NodeView node, ClusterCredentials credentials) {
+        return identified(connections.redis(node.ip(), credentials), credentials, node.pod(), node.uid());
+    }
+
+    private Jedis sentinel(SentinelView sentinel, ClusterCredentials credentials) {
+        return identified(
+                connections.sentinel(sentinel.ip(), credentials), credentials, sentinel.pod(), sentinel.uid());
+    }
+
+    private static Jedis identified(Jedis jedis, ClusterCredentials credentials, String pod, String uid) {
+        try {
+            NodeIdentity.require(jedis, credentials, pod, uid);
+            return jedis;
+        } catch (RuntimeException e) {
+            jedis.close();
+            throw e;
+        }
+    }
+}

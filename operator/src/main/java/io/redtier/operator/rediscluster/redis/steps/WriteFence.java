@@ -1,0 +1,53 @@
+package io.redtier.operator.rediscluster.redis.steps;
+
+import io.redtier.operator.rediscluster.config.RedisConf;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
+
+/**
+ * Write fence: keeps a primary that is being replaced from acknowledging writes that its successor does not have. A
+ * pause does it as long as it is renewed. In case the operator dies meanwhile the primary is also told to take writes
+ * only with as many replicas as it has: it lacks one from the moment that this is promoted. A longer pause would not
+ * do, for it holds back what sentinels publish there and, behind that, their order to follow the new primary: measured
+ * with Redis 7.0.15, that took effect 11 s after the end of a pause of 10 s, and at the end of one of 40 s. Not
+ * thread-safe.
+ */
+final class WriteFence {
+
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Pattern CONNECTED = Pattern.compile("(?m)^slave\\d+:.*state=online");
+
+    private final String demandedBefore;
+    private long pausedAt;
+
+    /** @param primary a connection to it, as all parameters of that name */
+    WriteFence(Jedis primary) {
+        this.demandedBefore = primary.configGet(RedisConf.REPLICAS_TO_WRITE).get(RedisConf.REPLICAS_TO_WRITE);
+    }
+
+    void pause(Jedis primary) {
+        pausedAt = System.nanoTime();
+        primary.clientPause(PAUSE.toMillis(), ClientPauseMode.WRITE);
+    }
+
+    /** To be called more often than the pause is long. */
+    void keepPaused(Jedis primary) {
+        if (System.nanoTime() - pausedAt > PAUSE.dividedBy(4).toNanos()) {
+            pause(primary);
+        }
+    }
+
+    void demandReplicas(Jedis primary) {
+        long connected =
+                CONNECTED.matcher(primary.info("replication")).results().count();
+        primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(connected));
+    }
+
+    /** Everything is as it was. */
+    void open(Jedis primary) {
+        primary.configSet(RedisConf.REPLICAS_TO_WRITE, demandedBefore);
+        primary.clientUnpause();
+    }
+}

@@ -1,0 +1,91 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Approval requests of mode Cluster: what a person may allow where a plan can't be sure. Pure. */
+final class ApprovalRequests {
+
+    private ApprovalRequests() {}
+
+    /** To erase a node without a shard, so that it can join one. */
+    static ApprovalRequest erase(ShardNode node) {
+        return ApprovalRequest.of(
+                "erase " + node.id(),
+                node.node(),
+                List.of(node.node()),
+                "erase " + node.pod() + " and let it begin anew; its "
+                        + node.node().data().keys() + " keys are lost then");
+    }
+
+    /** To have all nodes forget one that is no pod of the RedisCluster. */
+    static ApprovalRequest forget(ClusterNodesEntry foreigner, List<ShardNode> nodes) {
+        return ApprovalRequest.of(
+                "forget " + foreigner.id(),
+                nodes.get(0).node(),
+                views(nodes),
+                "let all nodes forget the one at " + foreigner.ip());
+    }
+
+    /**
+     * To remove surplus pods without knowing what is on their volumes.
+     *
+     * @param all every node of the RedisCluster
+     */
+    static ApprovalRequest letGo(List<ShardNode> unseen, List<ShardNode> all) {
+        // It has to hold for as long as it takes, in which replicas may be promoted: their data do not count.
+        String pods = all.stream().map(node -> node.node().uid()).collect(Collectors.joining(" "));
+        return ApprovalRequest.of(
+                "let go " + names(unseen) + " of " + pods,
+                unseen.get(0).node(),
+                List.of(),
+                "let " + names(unseen) + " go without a look at their data; their volumes stay");
+    }
+
+    /** To fail over to a replica although others may hold more. */
+    static ApprovalRequest takeover(ShardNode replica, Slots slots, List<ShardNode> unseen) {
+        return ApprovalRequest.of(
+                "takeover " + slots,
+                replica.node(),
+                concerned(replica, unseen),
+                "let " + replica.pod() + " (" + replica.node().data().keys() + " keys) take over slots " + slots
+                        + "; what only " + names(unseen) + " holds of them is lost then");
+    }
+
+    /** To give slots to a node that has none of their keys. */
+    static ApprovalRequest giveAway(ShardNode owner, Slots slots, List<ShardNode> unseen) {
+        return ApprovalRequest.of(
+                "give away " + slots,
+                owner.node(),
+                concerned(owner, unseen),
+                "give slots " + slots + " to " + owner.pod() + " without data; what " + names(unseen)
+                        + " holds of them is lost then");
+    }
+
+    /** To give slots that belong to nobody to a node that holds keys of them. */
+    static ApprovalRequest own(ShardNode keeper, Slots slots) {
+        return ApprovalRequest.of(
+                "own " + slots,
+                keeper.node(),
+                List.of(keeper.node()),
+                "give slots " + slots + " to " + keeper.pod() + " with the "
+                        + keeper.node().data().keys() + " keys that it holds");
+    }
+
+    private static List<NodeView> concerned(ShardNode subject, List<ShardNode> unseen) {
+        return views(Stream.concat(Stream.of(subject), unseen.stream()).toList());
+    }
+
+    private static List<NodeView> views(List<ShardNode> nodes) {
+        return nodes.stream().map(ShardNode::node).toList();
+    }
+
+    private static String names(List<ShardNode> nodes) {
+        return nodes.isEmpty()
+                ? "a node that is gone"
+                : nodes.stream().map(ShardNode::pod).collect(Collectors.joining(", "));
+    }
+}

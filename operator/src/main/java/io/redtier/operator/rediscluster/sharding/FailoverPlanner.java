@@ -1,0 +1,264 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Election;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Plans failovers of shards: which replica takes over from a primary that does not answer, who gets slots without a
+ * copy, and which dead nodes are forgotten.
+ */
+final class FailoverPlanner {
+
+    private final ShardsView view;
+    private final ShardsSpec spec;
+    private final SlotOwnership ownership;
+    private final List<Step> steps = new ArrayList<>();
+    private final List<Step> elections = new ArrayList<>();
+    private final List<Step> forgets = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+    private boolean lost;
+
+    FailoverPlanner(ShardsView view, ShardsSpec spec, SlotOwnership ownership) {
+        this.view = view;
+        this.spec = spec;
+        this.ownership = ownership;
+        ownership.ownedByAbsent().forEach(this::failOver);
+        UnfinishedMigrations.absentTargets(ownership).stream()
+                .filter(id -> !ownership.ownedByAbsent().containsKey(id))
+                .forEach(this::failOverMigrationTarget);
+        if (steps.isEmpty() && allPodsSeen()) {
+            forgetDeadNodes();
+        }
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
+    /** Forced elections, which only bring forward what the nodes would do by themselves. */
+    List<Step> elections() {
+        return elections;
+    }
+
+    /** Dead nodes to forget, after everything else. */
+    List<Step> forgets() {
+        return forgets;
+    }
+
+    List<Problem> problems() {
+        return problems;
+    }
+
+    /** Whether there are slots of which no node that answers has a copy. */
+    boolean hasLostSlots() {
+        return lost;
+    }
+
+    /** Whether every wanted pod answers, and no other may hold unseen data. */
+    boolean allPodsSeen() {
+        return unseen().isEmpty()
+                && view.nodes().stream()
+                        .filter(node -> node.node().ordinal() < spec.pods())
+                        .allMatch(ShardNode::isUp);
+    }
+
+    private List<ShardNode> unseen() {
+        return view.nodes().stream()
+                .filter(node -> node.mayHoldUnseenData(spec.persistent()))
+                .toList();
+    }
+
+    private void failOver(String id, Slots slots) {
+        List<ShardNode> replicas = ownership.replicasOf(id);
+        ClusterNodesEntry last = ownership.absent().get(id);
+        if (replicas.isEmpty()) {
+            lost = true;
+            reassignLostSlots(id, slots);
+        } else if (ownership.hasMajority() && !last.ip().isEmpty() && last.silentMillis() <= spec.patienceMillis()) {
+            problems.add(new Problem(
+                    "WaitingForFailover",
+                    "the primary of slots " + slots + " at " + last.ip()
+                            + " does not answer; the other primaries will promote one of " + names(replicas)));
+            forceElection(id, slots, last, replicas);
+        } else if (!unseen().isEmpty()) {
+            ShardNode replica = newest(replicas);
+            ApprovalRequest takeover = ApprovalRequests.takeover(replica, slots, unseen());
+            if (takeover.isTaken(spec.approved())) {
+                takeOver(replica, takeover.reason());
+            } else {
+                problems.add(waitingForNodes(slots, List.of(takeover)));
+            }
+        } else {
+            takeOver(
+                    newest(replicas),
+                    "the primary of slots " + slots + " is gone, the others can't elect one in its place, and no other"
+                            + " node holds more of its data");
+        }
+    }
+
+    /**
+     * A takeover claims all slots that the replica last knew of its primary, and wins over every other claim. Slots
+     * that were migrated while it did not run would be taken from their owner, with their keys: so it has to hear of
+     * the migration first.
+     */
+    private void takeOver(ShardNode replica, String reason) {
+        Slots moved = ownership.supersededSlots(replica);
+        if (moved.isEmpty()) {
+            steps.add(new Takeover(replica, reason));
+            return;
+        }
+        problems.add(new Problem(
+                "WaitingForFailover",
+                replica.pod()
+                        + " is to take the place of its primary, which is gone, as soon as the others have told it"
+                        + " that slots " + moved + " are theirs now"));
+    }
+
+    /**
+     * Kubernetes reports at once that a process has ended; the other nodes notice only after a node timeout. As in
+     * Redis, a replica that was disconnected for longer is not elected. All replicas have to have noticed, for only
+     * then they have all data that they will get, and no better one may be missing. One election at a time, for two
+     * would compete for votes.
+     */
+    private void forceElection(String id, Slots slots, ClusterNodesEntry last, List<ShardNode> replicas) {
+        ShardNode replica = newest(replicas);
+        boolean ended = view.nodes().stream()
+                .filter(node -> node.ip().equals(last.ip()))
+                .anyMatch(node -> node.isStopped() || node.isDown() && !replica.isConnectedTo(id));
+        boolean allNoticed =
+                replicas.stream().noneMatch(node -> node.node().data().linkUp());
+        boolean othersMayBeBetter = replica.entries().stream()
+                .anyMatch(entry -> entry.primaryId().equals(id)
+                        && !entry.failed()
+                        && replicas.stream().noneMatch(node -> node.id().equals(entry.id())));
+        if (ended
+                && allNoticed
+                && replica.linkDownMillis() <= spec.nodeTimeoutMillis()
+                && !othersMayBeBetter
+                && ownership.canBeElected(replica)
+                && elections.isEmpty()) {
+            elections.add(new Election(
+                    replica,
+                    id,
+                    spec.handoverPatienceMillis(),
+                    "the process of the primary of slots " + slots
+                            + " has ended, and no other replica has more of its data"));
+        }
+    }
+
+    /**
+     * Redis elects no replica of a primary without slots, though it may have keys of one that was being migrated there.
+     */
+    private void failOverMigrationTarget(String id) {
+        List<ShardNode> replicas = ownership.replicasOf(id);
+        ClusterNodesEntry last = ownership.absent().get(id);
+        if (replicas.isEmpty()) {
+            return;
+        }
+        if (last == null || isDead(last)) {
+            takeOver(
+                    newest(replicas), "its primary is gone, which was being given slots and may have had keys of them");
+        } else {
+            problems.add(new Problem(
+                    "WaitingForFailover",
+                    "the node at " + last.ip() + ", which is being given slots, does not answer; if that stays, one of "
+                            + names(replicas) + " takes over"));
+        }
+    }
+
+    private void reassignLostSlots(String id, Slots slots) {
+        ClusterNodesEntry last = ownership.absent().get(id);
+        if (allPodsSeen() && !isDead(last)) {
+            problems.add(new Problem(
+                    "WaitingForNodes",
+                    "slots " + slots + " are owned by a node at " + last.ip() + " (" + id
+                            + ") that is no pod of this RedisCluster and still gave a sign of life a moment ago: they are"
+                            + " given to nobody while it does. If it stays, stop it, or run CLUSTER FORGET " + id
+                            + " on every node"));
+        } else if (allPodsSeen()) {
+            steps.add(forget(
+                    id, "every pod answers and none is it or holds a copy: slots " + slots + " are given away empty"));
+        } else {
+            reassignUnseenSlots(id, slots);
+        }
+    }
+
+    /** No node that answers has a copy; one that does not may have it. */
+    private void reassignUnseenSlots(String id, Slots slots) {
+        Optional<ShardNode> owner = ownership.smallest().map(Shard::primary);
+        Optional<ApprovalRequest> approval = owner.map(node -> ApprovalRequests.giveAway(node, slots, missing()));
+        if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
+            steps.add(forget(id, approval.get().reason()));
+            steps.add(new AddSlots(owner.get(), slots, approval.get().reason()));
+        } else {
+            problems.add(waitingForNodes(slots, approval.stream().toList()));
+        }
+    }
+
+    private List<ShardNode> missing() {
+        return view.nodes().stream()
+                .filter(node -> !node.isUp() || node.node().terminating())
+                .toList();
+    }
+
+    private Problem waitingForNodes(Slots slots, List<ApprovalRequest> approvals) {
+        return new Problem(
+                "WaitingForNodes",
+                "slots " + slots
+                        + " have no living owner and are given to nobody before these have shown what data they"
+                        + " hold: " + names(missing()),
+                approvals);
+    }
+
+    /** The replica with the newest data. */
+    private static ShardNode newest(List<ShardNode> replicas) {
+        List<ShardNode> candidates = replicas.stream()
+                .filter(node ->
+                        replicas.stream().noneMatch(other -> other.node().isAheadOf(node.node())))
+                .toList();
+        Comparator<ShardNode> byKeys =
+                Comparator.comparingLong(node -> node.node().data().keys());
+        return (candidates.isEmpty() ? replicas : candidates)
+                .stream()
+                        .max(byKeys.thenComparing(node -> -node.node().ordinal()))
+                        .orElseThrow();
+    }
+
+    /** A replica can't forget its own primary, so one that still has replicas is kept. */
+    private void forgetDeadNodes() {
+        for (Map.Entry<String, ClusterNodesEntry> absent : ownership.absent().entrySet()) {
+            ClusterNodesEntry last = absent.getValue();
+            boolean isNeeded = ownership.ownedByAbsent().containsKey(absent.getKey())
+                    || !ownership.replicasOf(absent.getKey()).isEmpty()
+                    || UnfinishedMigrations.peerIds(ownership).contains(absent.getKey())
+                    || !isDead(last);
+            if (!isNeeded) {
+                forgets.add(forget(absent.getKey(), "no pod is it any more"));
+            }
+        }
+    }
+
+    private boolean isDead(ClusterNodesEntry last) {
+        return last.failed() || last.silentMillis() > spec.patienceMillis();
+    }
+
+    private Forget forget(String id, String reason) {
+        return new Forget(
+                ownership.up().filter(node -> node.entryOf(id).isPresent()).toList(), id, reason);
+    }
+
+    private static String names(List<ShardNode> nodes) {
+        return nodes.stream().map(ShardNode::pod).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,265 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
+import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Plans the steps for one RedisCluster of mode Cluster. Pure; its static methods may be called from any thread. */
+public final class ShardsPlanner {
+
+    private final ShardsView view;
+    private final ShardsSpec spec;
+    private final SlotOwnership ownership;
+    private final List<Step> steps = new ArrayList<>();
+    private final List<Step> moves = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    private ShardsPlanner(ShardsView view, ShardsSpec spec) {
+        this.view = view;
+        this.spec = spec;
+        this.ownership = SlotOwnership.of(view);
+    }
+
+    /** What is to be done about {@code view} so that it becomes what {@code spec} asks for; empty when it is. */
+    public static Plan plan(ShardsView view, ShardsSpec spec) {
+        return new ShardsPlanner(new UnreachableExcessPods(view, spec).withoutReleased(), spec).plan();
+    }
+
+    /**
+     * How many pods there have to be: the wanted number, or as many as were asked for so far while one that is too many
+     * still owns slots or may hold a copy that no other pod has yet. Which pods exist this second says nothing: one that
+     * is evicted would take its volume out of the cluster for good.
+     *
+     * @param current how many pods the StatefulSet is to have so far; 0 while there is none
+     */
+    public static int podsNeeded(ShardsView view, ShardsSpec spec, int current) {
+        boolean shrinks = current > spec.pods();
+        ShardsView seen = new UnreachableExcessPods(view, spec).withoutReleased();
+        return !shrinks || new ReplicaPlanner(seen, spec, SlotOwnership.of(seen)).canRemoveSurplus()
+                ? spec.pods()
+                : current;
+    }
+
+    private Plan plan() {
+        ClusterMeetPlanner clusterMeetPlanner = new ClusterMeetPlanner(view, spec.approved());
+        problems.addAll(clusterMeetPlanner.problems());
+        steps.addAll(clusterMeetPlanner.allowed());
+        if (clusterMeetPlanner.isBlocked() || !steps.isEmpty()) {
+            return new Plan(Optional.empty(), steps, problems);
+        }
+        if (!clusterMeetPlanner.meets().isEmpty()
+                || !clusterMeetPlanner.unrelatedNodes().isEmpty()) {
+            repairWithout(clusterMeetPlanner.unrelatedNodes());
+            steps.addAll(clusterMeetPlanner.meets());
+            return new Plan(Optional.empty(), steps, problems);
+        }
+        FailoverPlanner failoverPlanner = new FailoverPlanner(view, spec, ownership);
+        steps.addAll(failoverPlanner.elections());
+        steps.addAll(failoverPlanner.steps());
+        problems.addAll(failoverPlanner.problems());
+        ReplicaPlanner replicaPlanner = new ReplicaPlanner(view, spec, ownership);
+        replicaPlanner.reconnectReplicas();
+        if (failoverPlanner.steps().isEmpty() && !failoverPlanner.hasLostSlots()) {
+            boolean complete = failoverPlanner.allPodsSeen();
+            if (!ownership.disputed().isEmpty()) {
+                problems.add(disputed());
+            } else if (!ownership.unassigned().isEmpty()) {
+                assignSlots(complete);
+            } else {
+                distribute(replicaPlanner, complete);
+            }
+        }
+        steps.addAll(replicaPlanner.steps());
+        Set<ShardNode> erased = steps.stream()
+                .filter(Erase.class::isInstance)
+                .map(step -> ((Erase) step).node())
+                .collect(Collectors.toSet());
+        steps.addAll(ReplicationKeyPlanner.steps(ownership, erased));
+        if (ownership.served() == Slots.COUNT) {
+            label(ownership);
+        }
+        steps.addAll(failoverPlanner.forgets());
+        problems.addAll(replicaPlanner.problems());
+        new UnreachableExcessPods(view, spec).problem().ifPresent(problems::add);
+        view.blocked().reasons().forEach(reason -> problems.add(new Problem(Resharding.BLOCKED, reason)));
+        steps.addAll(moves);
+        return new Plan(Optional.empty(), steps, problems);
+    }
+
+    /** Finishes migrations first, then completes the shards, and only then moves slots. */
+    private void distribute(ReplicaPlanner replicaPlanner, boolean complete) {
+        UnfinishedMigrations unfinished = new UnfinishedMigrations(spec, ownership, complete);
+        if (!unfinished.isEmpty()) {
+            moves.addAll(unfinished.steps());
+            return;
+        }
+        boolean calm = complete && problems.isEmpty();
+        TargetShards targetShards = new TargetShards(ownership, spec, calm);
+        Resharding resharding = new Resharding(spec, targetShards, view.blocked());
+        Optional<Problem> refusal = resharding.refusal();
+        // As long as shards that are too many have to stay they have their replicas, and pods that come back a place.
+        boolean stands = ownership.shards().size() > spec.shards()
+                && (refusal.isPresent() || !view.blocked().reasons().isEmpty());
+        if (stands) {
+            ShardsSpec asItIs = spec.withShards(ownership.shards().size());
+            replicaPlanner.withSpec(asItIs).planReplicas(new TargetShards(ownership, asItIs, calm), calm);
+        } else {
+            replicaPlanner.planReplicas(targetShards, calm);
+        }
+        refusal.ifPresent(problems::add);
+        if (calm
+                && refusal.isEmpty()
+                && replicaPlanner.steps().isEmpty()
+                && replicaPlanner.problems().isEmpty()
+                && ownership.ownedByAbsent().isEmpty()
+                && resharding.isSafe()) {
+            moves.addAll(resharding.steps());
+        }
+    }
+
+    /**
+     * What can be done before all nodes know each other, for one that can't be met must not keep the others from
+     * recovering. No node joins a shard or is forgotten.
+     */
+    private void repairWithout(List<ShardNode> strangers) {
+        ShardsView known = new ShardsView(
+                view.nodes().stream().filter(node -> !strangers.contains(node)).toList(), view.blocked());
+        SlotOwnership among = SlotOwnership.of(known);
+        FailoverPlanner failoverPlanner = new FailoverPlanner(known, spec, among);
+        steps.addAll(failoverPlanner.elections());
+        failoverPlanner.steps().stream().filter(Takeover.class::isInstance).forEach(steps::add);
+        ReplicaPlanner replicaPlanner = new ReplicaPlanner(known, spec, among);
+        replicaPlanner.reconnectReplicas();
+        steps.addAll(replicaPlanner.steps());
+        steps.addAll(ReplicationKeyPlanner.steps(among, Set.of()));
+        if (among.served() == Slots.COUNT) {
+            label(among);
+        }
+    }
+
+    private Problem disputed() {
+        return new Problem(
+                "WaitingForNodes",
+                "slots " + ownership.disputed() + " are owned by "
+                        + ownership.disputedOwners().stream()
+                                .map(ShardNode::pod)
+                                .collect(Collectors.joining(", "))
+                        + " by what others say, but not by its own word: they are given to nobody else before all agree. If"
+                        + " that stays, give them back to their owner there (CLUSTER ADDSLOTS)");
+    }
+
+    /** Assigns slots without an owner to new primaries; where there are enough, to the one with the fewest slots. */
+    private void assignSlots(boolean complete) {
+        if (!complete || !ownership.ownedByAbsent().isEmpty()) {
+            waitForOwners();
+            return;
+        }
+        List<ShardNode> keepers = ownership.free().stream()
+                .filter(node -> node.node().data().keys() > 0)
+                .toList();
+        if (!keepers.isEmpty()) {
+            reportKeysWithoutSlots(keepers.get(0));
+            return;
+        }
+        List<ShardNode> primaries =
+                ownership.shards().stream().map(Shard::primary).toList();
+        List<ShardNode> chosen = newPrimaries(primaries);
+        if (chosen.isEmpty() && primaries.isEmpty()) {
+            problems.add(new Problem("WaitingForNodes", "no node can become a primary yet"));
+            return;
+        }
+        if (chosen.isEmpty()) {
+            Shard smallest = ownership.smallest().orElseThrow();
+            steps.add(new AddSlots(smallest.primary(), ownership.unassigned(), "they belong to nobody"));
+            return;
+        }
+        String reason = primaries.isEmpty()
+                ? "the cluster is new, no node owns slots or holds data"
+                : "they belong to nobody and a shard is missing";
+        List<Slots> parts = ownership.unassigned().split(chosen.size());
+        for (int i = 0; i < chosen.size(); i++) {
+            steps.add(new AddSlots(chosen.get(i), parts.get(i), reason));
+        }
+    }
+
+    private void waitForOwners() {
+        List<ShardNode> missing =
+                view.nodes().stream().filter(node -> !node.isUp()).toList();
+        Optional<ApprovalRequest> approval = ownership
+                .smallest()
+                .filter(smallest -> ownership.ownedByAbsent().isEmpty())
+                .map(smallest -> ApprovalRequests.giveAway(smallest.primary(), ownership.unassigned(), missing));
+        if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
+            steps.add(new AddSlots(
+                    ownership.smallest().orElseThrow().primary(),
+                    ownership.unassigned(),
+                    approval.get().reason()));
+            return;
+        }
+        problems.add(new Problem(
+                "WaitingForNodes",
+                "slots " + ownership.unassigned() + " belong to nobody; they are given away when all " + spec.pods()
+                        + " nodes answer, for one of them may own them",
+                approval.stream().toList()));
+    }
+
+    /** A node without a shard holds keys of slots without an owner. */
+    private void reportKeysWithoutSlots(ShardNode keeper) {
+        ApprovalRequest own = ApprovalRequests.own(keeper, ownership.unassigned());
+        ApprovalRequest erase = ApprovalRequests.erase(keeper);
+        boolean isPrimary = keeper.primaryId().isEmpty();
+        if (isPrimary && own.isTaken(spec.approved())) {
+            steps.add(new AddSlots(keeper, ownership.unassigned(), own.reason()));
+        } else if (erase.isTaken(spec.approved())) {
+            steps.add(new Erase(keeper, erase.reason()));
+        } else {
+            problems.add(new Problem(
+                    "DataAtRisk",
+                    keeper.pod() + " holds " + keeper.node().data().keys()
+                            + " keys of slots that belong to nobody: give it those slots (CLUSTER ADDSLOTS, after CLUSTER"
+                            + " FAILOVER TAKEOVER where it is a replica), or delete its pod and volume if its data is"
+                            + " not wanted",
+                    isPrimary ? List.of(own, erase) : List.of(erase)));
+        }
+    }
+
+    /** A surplus pod is better than none: it fails over to a replica that stays. */
+    private List<ShardNode> newPrimaries(List<ShardNode> primaries) {
+        List<ShardNode> all = new ArrayList<>(primaries);
+        for (boolean stays : new boolean[] {true, false}) {
+            List<ShardNode> blank = ownership.free().stream()
+                    .filter(node -> node.isBlank() && node.node().ordinal() < spec.pods() == stays)
+                    .toList();
+            all.addAll(ReplicaAntiAffinity.primaries(blank, all, spec.shards() - all.size()));
+        }
+        return all.subList(primaries.size(), all.size());
+    }
+
+    private void label(SlotOwnership ownership) {
+        for (Shard shard : ownership.shards()) {
+            shard.members().filter(node -> !node.node().uid().isEmpty()).forEach(node -> label(shard, node));
+        }
+    }
+
+    private void label(Shard shard, ShardNode node) {
+        String role = node == shard.primary() ? Labels.PRIMARY : Labels.REPLICA;
+        if (!node.node().roleLabel().equals(role)) {
+            steps.add(new LabelRole(node.node(), role, "it is the " + role + " of shard " + shard.number()));
+        }
+        if (!node.shardLabel().equals(String.valueOf(shard.number()))) {
+            steps.add(new LabelShard(node, shard.number(), "it holds slots " + shard.slots()));
+        }
+    }
+}

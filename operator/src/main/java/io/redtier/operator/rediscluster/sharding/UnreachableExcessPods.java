@@ -1,0 +1,54 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Surplus pods that do not answer and may hold data: they stay until they do, or until a person has approved. Pure. */
+record UnreachableExcessPods(ShardsView view, ShardsSpec spec) {
+
+    /** Whether there are none. */
+    boolean isEmpty() {
+        return nodes().findAny().isEmpty();
+    }
+
+    /** The view without them, if a person has approved their removal. */
+    ShardsView withoutReleased() {
+        if (letGo().filter(approval -> approval.isTaken(spec.approved())).isEmpty()) {
+            return view;
+        }
+        List<ShardNode> unseen = nodes().toList();
+        return new ShardsView(
+                view.nodes().stream().filter(node -> !unseen.contains(node)).toList(), view.blocked());
+    }
+
+    /** What to say of them, except for those that are shutting down. */
+    Optional<Problem> problem() {
+        String pods = nodes().filter(node -> !node.node().terminating() || !node.isUp() && !node.isStopped())
+                .map(ShardNode::pod)
+                .collect(Collectors.joining(", "));
+        return pods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        "WaitingForNodes",
+                        "too many, and do not show what data they hold: " + pods
+                                + ". Before they do, no pod that is too many goes or hands over. See why they do not run"
+                                + " (kubectl describe pod)",
+                        letGo().stream().toList()));
+    }
+
+    private Stream<ShardNode> nodes() {
+        return view.nodes().stream().filter(node -> !spec.keeps(node) && node.mayHoldUnseenData(spec.persistent()));
+    }
+
+    /** Not before all slots have an owner, for they may have the last copy. */
+    private Optional<ApprovalRequest> letGo() {
+        List<ShardNode> unseen = nodes().toList();
+        return unseen.isEmpty() || !SlotOwnership.of(view).ownedByAbsent().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ApprovalRequests.letGo(unseen, view.nodes()));
+    }
+}

@@ -1,0 +1,123 @@
+package io.redtier.operator.rediscluster.status;
+
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.rediscluster.RedisCluster;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Prometheus metrics of each RedisCluster. Thread-safe. */
+@ApplicationScoped
+public class ClusterMetrics {
+
+    private final MeterRegistry registry;
+    private final Map<ResourceID, Figures> figures = new ConcurrentHashMap<>();
+
+    public ClusterMetrics(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    /** The values of one RedisCluster, and the meters that show them. */
+    private record Figures(
+            AtomicInteger ready,
+            AtomicInteger readyReplicas,
+            AtomicLong certificateEnd,
+            AtomicLong lastBackup,
+            AtomicInteger backupUnhealthy,
+            List<Gauge> gauges) {}
+
+    /**
+     * Takes note of what a reconciliation has found.
+     *
+     * @param certificateEnd when the first certificate ends; empty where there is none
+     */
+    void update(RedisCluster cluster, boolean serves, int readyReplicas, Optional<Instant> certificateEnd) {
+        Figures of = figures.computeIfAbsent(ResourceID.fromResource(cluster), id -> register(cluster));
+        of.ready().set(serves ? 1 : 0);
+        of.readyReplicas().set(readyReplicas);
+        of.certificateEnd().set(certificateEnd.map(Instant::getEpochSecond).orElse(0L));
+    }
+
+    /**
+     * Takes note of its backups.
+     *
+     * @param last when the last one that could be restored began; empty where there is none
+     * @param healthy whether there is one of the last time that one was due; true where none are
+     */
+    void updateBackups(RedisCluster cluster, Optional<Instant> last, boolean healthy) {
+        Figures of = figures.computeIfAbsent(ResourceID.fromResource(cluster), id -> register(cluster));
+        of.lastBackup().set(last.map(Instant::getEpochSecond).orElse(0L));
+        of.backupUnhealthy().set(healthy ? 0 : 1);
+    }
+
+    /** Counts a change of the primary. */
+    void primaryChanged(RedisCluster cluster) {
+        primaryChanges(cluster).increment();
+    }
+
+    /** Removes the metrics of a deleted RedisCluster. */
+    void remove(RedisCluster cluster) {
+        Figures gone = figures.remove(ResourceID.fromResource(cluster));
+        if (gone != null) {
+            gone.gauges().forEach(registry::remove);
+            registry.remove(primaryChanges(cluster));
+        }
+    }
+
+    private Counter primaryChanges(RedisCluster cluster) {
+        return registry.counter("redtier.rediscluster.primary.changes", tags(cluster));
+    }
+
+    private Figures register(RedisCluster cluster) {
+        AtomicInteger ready = new AtomicInteger();
+        AtomicInteger replicas = new AtomicInteger();
+        AtomicLong certificateEnd = new AtomicLong();
+        AtomicLong lastBackup = new AtomicLong();
+        AtomicInteger backupUnhealthy = new AtomicInteger();
+        return new Figures(
+                ready,
+                replicas,
+                certificateEnd,
+                lastBackup,
+                backupUnhealthy,
+                List.of(
+                        Gauge.builder("redtier.rediscluster.ready", ready, AtomicInteger::get)
+                                .description("1 while clients can write, else 0")
+                                .tags(tags(cluster))
+                                .register(registry),
+                        Gauge.builder("redtier.rediscluster.ready.replicas", replicas, AtomicInteger::get)
+                                .description("replicas that are ready and in sync with the primary")
+                                .tags(tags(cluster))
+                                .register(registry),
+                        Gauge.builder("redtier.rediscluster.certificate.end", certificateEnd, AtomicLong::get)
+                                .baseUnit("seconds")
+                                .description("when the first certificate ends, as Unix time; 0 without TLS")
+                                .tags(tags(cluster))
+                                .register(registry),
+                        Gauge.builder("redtier.rediscluster.last.backup", lastBackup, AtomicLong::get)
+                                .baseUnit("seconds")
+                                .description("when the last verified backup began, as Unix time; 0 without any")
+                                .tags(tags(cluster))
+                                .register(registry),
+                        Gauge.builder("redtier.rediscluster.backup.unhealthy", backupUnhealthy, AtomicInteger::get)
+                                .description(
+                                        "1 while spec.backup asks for backups and the last one that was due is missing")
+                                .tags(tags(cluster))
+                                .register(registry)));
+    }
+
+    private static Tags tags(RedisCluster cluster) {
+        return Tags.of(
+                "namespace", cluster.getMetadata().getNamespace(),
+                "name", cluster.getMetadata().getName());
+    }
+}

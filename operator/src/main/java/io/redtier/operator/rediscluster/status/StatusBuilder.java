@@ -1,0 +1,236 @@
+package io.redtier.operator.rediscluster.status;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.rediscluster.BindingStatus;
+import io.redtier.crds.rediscluster.EndpointsStatus;
+import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.Phase;
+import io.redtier.crds.rediscluster.PlannedStep;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.crds.values.ValueWarnings;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.plan.Deferred;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Step.Monitor;
+import io.redtier.operator.status.Brief;
+import io.redtier.operator.status.Conditions;
+import io.redtier.operator.status.DoubtfulValues;
+import io.redtier.operator.status.StatusCondition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the status of a RedisCluster from its observed state. Pure. */
+final class StatusBuilder {
+
+    /**
+     * Lag is reported in whole units of this many bytes: a status that follows every write would be written all the
+     * time.
+     */
+    private static final long LAG_UNIT = 1 << 20;
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private StatusBuilder() {}
+
+    /**
+     * The status to write.
+     *
+     * @param more conditions beside those that follow from the findings
+     * @param doubts what nodes say of values in the spec, beside what is known without them
+     */
+    static RedisClusterStatus assemble(
+            RedisCluster cluster, ClusterState found, List<StatusCondition> more, List<String> doubts, Instant now) {
+        RedisClusterStatus before = Optional.ofNullable(cluster.getStatus()).orElseGet(RedisClusterStatus::new);
+        Long generation = cluster.getMetadata().getGeneration();
+        RedisClusterStatus status = new RedisClusterStatus();
+        status.setObservedGeneration(generation);
+        status.setPhase(phase(cluster, found, before));
+        List<StatusCondition> conditions = new ArrayList<>(ClusterConditions.of(cluster, found, before));
+        conditions.addAll(more);
+        List<String> values = new ArrayList<>(
+                ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
+        values.addAll(doubts);
+        DoubtfulValues.condition(values).ifPresent(conditions::add);
+        status.setConditions(Conditions.merge(before.getConditions(), conditions, generation, now));
+        status.setDetails(Brief.details(conditions));
+        Optional<NodeView> primary = found.primary();
+        status.setCurrentPrimary(primary.map(NodeView::pod).orElse(null));
+        status.setLastPrimary(primary.map(NodeView::pod)
+                .orElseGet(() -> ClusterPods.lastPrimary(before).orElse(null)));
+        // It is compared with what the sentinels say, so it changes when they know.
+        boolean known = found.plan().steps().stream().noneMatch(Monitor.class::isInstance);
+        status.setLastPrimaryIp(primary.filter(node -> known).map(NodeView::ip).orElseGet(before::getLastPrimaryIp));
+        status.setPlan(plan(Stream.concat(found.plan().steps().stream(), found.observation().later().stream())
+                .toList()));
+        if (found.observation().ownership().isPresent()) {
+            ShardedStatus.fill(status, found.observation().ownership().get(), found);
+        } else {
+            fill(status, primary, found);
+        }
+        status.setSelector(selector(cluster));
+        status.setEndpoints(endpoints(cluster));
+        status.setBinding(binding(cluster));
+        return status;
+    }
+
+    /** The status that there is, but without a phase, and Ready is Unknown; empty unless that was true. */
+    static Optional<RedisClusterStatus> outdated(RedisCluster cluster, String why, Instant now) {
+        return Optional.ofNullable(cluster.getStatus())
+                .filter(StatusBuilder::isReady)
+                // Not Unknown: an earlier operator that takes over again could not read any RedisCluster.
+                .map(before -> notReady(
+                        before,
+                        null,
+                        StatusCondition.isUnknown(
+                                ClusterConditions.READY,
+                                "NotObserved",
+                                "nobody has looked at the nodes for a while, and this is the previous status: " + why),
+                        now));
+    }
+
+    /** The present status, but nobody takes writes; empty if it says so already. */
+    static Optional<RedisClusterStatus> unavailable(RedisCluster cluster, ClusterState found, Instant now) {
+        return Optional.ofNullable(cluster.getStatus())
+                .filter(before -> !found.serves() && isReady(before))
+                .map(before ->
+                        notReady(before, Phase.Unavailable, ClusterConditions.ready(cluster, found, before), now));
+    }
+
+    private static boolean isReady(RedisClusterStatus status) {
+        return Conditions.find(status.getConditions(), ClusterConditions.READY)
+                .filter(ready -> "True".equals(ready.getStatus()))
+                .isPresent();
+    }
+
+    private static RedisClusterStatus notReady(
+            RedisClusterStatus before, Phase phase, StatusCondition ready, Instant now) {
+        RedisClusterStatus status = Serialization.clone(before);
+        status.setPhase(phase);
+        Condition merged = Conditions.merge(before.getConditions(), List.of(ready), before.getObservedGeneration(), now)
+                .get(0);
+        status.setConditions(before.getConditions().stream()
+                .map(condition -> condition.getType().equals(ClusterConditions.READY) ? merged : condition)
+                .toList());
+        return status;
+    }
+
+    private static void fill(RedisClusterStatus status, Optional<NodeView> primary, ClusterState found) {
+        status.setVersion(primary.map(node -> node.data().version()).orElse(null));
+        status.setNodes(
+                found.nodes().stream().map(node -> node(node, primary, found)).toList());
+        List<NodeView> replicas = primary.map(p -> found.nodes().stream()
+                        .filter(node -> node.replicates(p))
+                        .toList())
+                .orElse(List.of());
+        status.setReplicas(replicas.size());
+        status.setReadyReplicas((int) replicas.stream()
+                .filter(node -> node.data().linkUp() && found.readyPods().contains(node.pod()))
+                .count());
+    }
+
+    private static Phase phase(RedisCluster cluster, ClusterState found, RedisClusterStatus before) {
+        if (ClusterSpec.isPaused(cluster)) {
+            return Phase.Paused;
+        }
+        boolean forming = ClusterConditions.isForming(before);
+        if (found.barrier().isPresent() && (found.isHealthy() || found.serves() && !forming)) {
+            return Phase.Unavailable;
+        }
+        if (found.isHealthy()) {
+            return found.rollingOut() ? Phase.Progressing : Phase.Ready;
+        }
+        if (!found.serves()) {
+            return !forming ? Phase.Unavailable : found.primary().isPresent() ? Phase.Progressing : Phase.Pending;
+        }
+        boolean resizing =
+                found.observation().resizing() && found.plan().problems().isEmpty();
+        return forming || resizing || found.rollingOut() ? Phase.Progressing : Phase.Degraded;
+    }
+
+    private static List<PlannedStep> plan(List<Step> steps) {
+        return steps.stream()
+                .map(step -> {
+                    PlannedStep planned = new PlannedStep();
+                    planned.setStep(step.describe());
+                    planned.setReason(step.reason());
+                    planned.setDeferred(step instanceof Deferred ? true : null);
+                    return planned;
+                })
+                .toList();
+    }
+
+    /** @param primary whom the node replicates, or the node itself */
+    static NodeStatus node(NodeView node, Optional<NodeView> primary, ClusterState found) {
+        NodeStatus status = new NodeStatus();
+        status.setPod(node.pod());
+        status.setIp(node.ip().isEmpty() ? null : node.ip());
+        status.setReady(found.readyPods().contains(node.pod()));
+        status.setRole(role(node));
+        if (node.isUp()) {
+            status.setVersion(node.data().version());
+        }
+        primary.filter(p -> p == node || node.replicates(p) && node.data().linkUp())
+                .ifPresent(p -> status.setLagBytes(
+                        Math.max(0, p.data().offset() - node.data().offset()) / LAG_UNIT * LAG_UNIT));
+        return status;
+    }
+
+    private static NodeRole role(NodeView node) {
+        if (!node.isUp()) {
+            return NodeRole.Unknown;
+        }
+        return switch (node.data().role()) {
+            case PRIMARY -> NodeRole.Primary;
+            case REPLICA -> NodeRole.Replica;
+            case PARKED -> NodeRole.Unknown;
+        };
+    }
+
+    private static String selector(RedisCluster cluster) {
+        String name = cluster.getMetadata().getName();
+        Map<String, String> labels = ClusterSpec.isSharded(cluster)
+                ? Labels.shardSelector(name, Labels.REPLICA, ShardedStatus.SAMPLE)
+                : Labels.roleSelector(name, Labels.REPLICA);
+        return labels.entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .collect(Collectors.joining(","));
+    }
+
+    private static EndpointsStatus endpoints(RedisCluster cluster) {
+        EndpointsStatus endpoints = new EndpointsStatus();
+        String main = ClusterNames.host(cluster, ClusterNames.primary(cluster)) + ":" + RedisPorts.REDIS;
+        if (ClusterSpec.isSharded(cluster)) {
+            endpoints.setCluster(main);
+            return endpoints;
+        }
+        endpoints.setPrimary(main);
+        endpoints.setRead(ClusterNames.host(cluster, ClusterNames.readService(cluster)) + ":" + RedisPorts.REDIS);
+        if (ClusterSpec.hasSentinels(cluster)) {
+            endpoints.setSentinel(
+                    ClusterNames.host(cluster, ClusterNames.sentinel(cluster)) + ":" + RedisPorts.SENTINEL);
+        }
+        return endpoints;
+    }
+
+    private static BindingStatus binding(RedisCluster cluster) {
+        BindingStatus binding = new BindingStatus();
+        binding.setName(ClusterNames.bindingSecret(cluster));
+        return binding;
+    }
+}

@@ -1,0 +1,310 @@
+package io.redtier.operator.rediscluster.status;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redtier.crds.rediscluster.AutoscalingStatus;
+import io.redtier.crds.rediscluster.BackupScheduleStatus;
+import io.redtier.crds.rediscluster.LastBackupStatus;
+import io.redtier.crds.rediscluster.PlannedStep;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.RestoredStatus;
+import io.redtier.crds.rediscluster.SizingStatus;
+import io.redtier.crds.rediscluster.TlsStatus;
+import io.redtier.crds.rediscluster.UpdateStatus;
+import io.redtier.operator.acl.PasswordConsent;
+import io.redtier.operator.backup.BackupSchedule;
+import io.redtier.operator.backup.BackupSchedule.Report;
+import io.redtier.operator.backup.RestoreReconciler.Restored;
+import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
+import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
+import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
+import io.redtier.operator.rediscluster.model.BindingRights;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.model.ReferencedSecrets;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.resources.NetworkIsolation;
+import io.redtier.operator.rediscluster.resources.Preconditions.IsolatesNetwork;
+import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.TlsFiles;
+import io.redtier.operator.rediscluster.users.UserReconciliation;
+import io.redtier.operator.status.StatusCondition;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/** Reports the state of a RedisCluster: status, Events and metrics. Thread-safe. */
+@ApplicationScoped
+public class StatusReport {
+
+    private static final Logger LOG = Logger.getLogger(StatusReport.class);
+
+    private final ClusterEvents events;
+    private final ClusterMetrics metrics;
+    private final TopologyMetrics topology;
+    private final Clock clock;
+
+    public StatusReport(ClusterEvents events, ClusterMetrics metrics, TopologyMetrics topology, Clock clock) {
+        this.events = events;
+        this.metrics = metrics;
+        this.topology = topology;
+        this.clock = clock;
+    }
+
+    /**
+     * Writes the status before the plan is carried out, for a step may take long or end badly. Labels, which follow
+     * from what the status says anyway, are not worth a write of their own. {@code cluster} has the new status
+     * afterwards.
+     */
+    public void announce(RedisCluster cluster, ClusterState found, StatusContext more, Context<RedisCluster> context) {
+        boolean quick =
+                found.plan().steps().stream().allMatch(step -> step instanceof LabelRole || step instanceof LabelShard);
+        RedisClusterStatus status = quick ? cluster.getStatus() : report(cluster, found, List.of(), more);
+        if (!quick && !status.equals(cluster.getStatus())) {
+            write(cluster, status, context);
+        }
+    }
+
+    /** Reports at once that nobody takes writes: silent nodes make all that follows slow. */
+    public void reportOutage(RedisCluster cluster, ClusterState found, Context<RedisCluster> context) {
+        StatusBuilder.unavailable(cluster, found, clock.instant()).ifPresent(status -> write(cluster, status, context));
+    }
+
+    private static void write(RedisCluster cluster, RedisClusterStatus status, Context<RedisCluster> context) {
+        try {
+            context.resourceOperations().serverSideApplyPrimaryStatus(withStatusOnly(cluster, status));
+            cluster.setStatus(status);
+        } catch (KubernetesClientException e) {
+            LOG.infof("What is found and planned is not in the status yet: %s", e.getMessage());
+        }
+    }
+
+    /** Reports the result, and returns the write of the status if it has changed. */
+    public UpdateControl<RedisCluster> conclude(
+            RedisCluster cluster, ClusterState found, List<Step> done, StatusContext more) {
+        RedisClusterStatus status = report(cluster, found, done, more);
+        return status.equals(cluster.getStatus())
+                ? UpdateControl.noUpdate()
+                : UpdateControl.patchStatus(withStatusOnly(cluster, status));
+    }
+
+    private RedisClusterStatus report(RedisCluster cluster, ClusterState found, List<Step> done, StatusContext more) {
+        RedisClusterStatus status =
+                StatusBuilder.assemble(cluster, found, more.conditions(), more.doubts(), clock.instant());
+        if (more.bound()) {
+            status.getBinding().setPasswordRotatedAt(more.passwordRotatedAt());
+        } else {
+            status.setBinding(null);
+        }
+        status.setUnlabelledPasswords(more.unlabelledPasswords().isEmpty() ? null : more.unlabelledPasswords());
+        more.move()
+                .ifPresent(step -> status.setPlan(Stream.concat(status.getPlan().stream(), Stream.of(step))
+                        .toList()));
+        status.setTls(more.tls());
+        status.getEndpoints().setExternal(more.external());
+        status.setLastBackup(more.lastBackup());
+        status.setBackupSchedule(more.backupSchedule());
+        status.setRestored(more.restored());
+        status.setAutoscaling(more.autoscaling());
+        status.setUpdate(more.update());
+        status.setSizing(more.sizing());
+        events.record(cluster, status, done);
+        metrics.update(
+                cluster,
+                found.takesWrites(),
+                status.getReadyReplicas(),
+                Optional.ofNullable(more.tls()).map(tls -> Instant.parse(tls.getNotAfter())));
+        metrics.updateBackups(
+                cluster,
+                Optional.ofNullable(more.lastBackup()).map(last -> Instant.parse(last.getTime())),
+                more.conditions().stream()
+                        .noneMatch(condition -> condition.type().equals(BackupSchedule.CONDITION)
+                                && condition.truth() == StatusCondition.Truth.FALSE));
+        if (ClusterPods.lastPrimary(cluster.getStatus())
+                .filter(was -> status.getCurrentPrimary() != null && !was.equals(status.getCurrentPrimary()))
+                .isPresent()) {
+            metrics.primaryChanged(cluster);
+        }
+        topology.updateFailover(cluster, found.observation().quorum().problem().isPresent());
+        topology.update(
+                cluster,
+                status,
+                found.nodes().stream()
+                        .filter(NodeView::terminating)
+                        .map(NodeView::pod)
+                        .collect(Collectors.toSet()),
+                clock.instant());
+        return status;
+    }
+
+    /** Marks the status as outdated, if it says that all is well. */
+    public void reportOutdated(RedisCluster cluster, String why, Context<RedisCluster> context) {
+        try {
+            outdated(cluster, why).ifPresent(context.resourceOperations()::serverSideApplyPrimaryStatus);
+        } catch (KubernetesClientException e) {
+            LOG.infof("The status of a RedisCluster does not say yet that it is old: %s", e.getMessage());
+        }
+    }
+
+    /**
+     * The status as it is and, if it says that all is well, that nobody knows.
+     *
+     * @param why nobody has looked
+     * @return empty if there is nothing to be written
+     */
+    public Optional<RedisCluster> outdated(RedisCluster cluster, String why) {
+        return StatusBuilder.outdated(cluster, why, clock.instant()).map(status -> withStatusOnly(cluster, status));
+    }
+
+    /** Nothing but what is to be written: a resource version in it would make a conflict out of every other change. */
+    private static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
+        RedisCluster fresh = new RedisCluster();
+        fresh.getMetadata().setName(cluster.getMetadata().getName());
+        fresh.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
+        fresh.setStatus(status);
+        return fresh;
+    }
+
+    /** To be called when a RedisCluster is deleted. */
+    public void forget(RedisCluster cluster) {
+        metrics.remove(cluster);
+        topology.remove(cluster);
+    }
+
+    /**
+     * Status values that do not come from the nodes. Immutable.
+     *
+     * @param conditions who can get in, and as whom
+     * @param bound whether there is a binding Secret
+     * @param unlabelledPasswords entries of Secrets that go on without their consent
+     * @param doubts values without effect, each with its field and what to do
+     * @param passwordRotatedAt when the password of the binding was replaced last; null if it never was
+     * @param tls how clients are to speak; null where there is no certificate
+     * @param move when all nodes begin or cease to speak TLS; empty when they go on as they are
+     * @param external where clients outside Kubernetes get in; null where they don't
+     */
+    public record StatusContext(
+            List<StatusCondition> conditions,
+            boolean bound,
+            List<String> unlabelledPasswords,
+            List<String> doubts,
+            String passwordRotatedAt,
+            TlsStatus tls,
+            Optional<PlannedStep> move,
+            String external,
+            LastBackupStatus lastBackup,
+            BackupScheduleStatus backupSchedule,
+            RestoredStatus restored,
+            AutoscalingStatus autoscaling,
+            UpdateStatus update,
+            SizingStatus sizing) {
+
+        /** @param others conditions that are known already */
+        public static StatusContext of(
+                RedisCluster cluster,
+                List<StatusCondition> others,
+                ReferencedSecrets secrets,
+                List<String> doubts,
+                boolean speaksTls,
+                Optional<PlannedStep> move,
+                Context<RedisCluster> context) {
+            Function<String, Secret> byName = name -> secrets.get(cluster, name);
+            Optional<String> boundUser = Passwords.boundUser(cluster, context);
+            List<StatusCondition> conditions = new ArrayList<>(others);
+            if (ClusterSpec.hasPassword(cluster)) {
+                conditions.add(BindingRights.condition(cluster, boundUser));
+            }
+            conditions.add(PasswordConsent.condition(cluster, byName));
+            conditions.add(NetworkIsolation.condition(cluster, IsolatesNetwork.isThere(cluster, context)));
+            return new StatusContext(
+                    conditions,
+                    boundUser.isPresent(),
+                    PasswordConsent.withoutConsent(cluster, byName),
+                    doubts,
+                    ClusterSpec.hasPassword(cluster)
+                            ? UserReconciliation.files(context)
+                                    .rotation()
+                                    .at()
+                                    .map(Instant::toString)
+                                    .orElse(null)
+                            : null,
+                    Certificates.files(context)
+                            .map(files -> tls(speaksTls, files))
+                            .orElse(null),
+                    move,
+                    ExternalAccessCondition.endpoint(cluster, context).orElse(null),
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
+        }
+
+        /** The same with what there is of backups. */
+        public StatusContext with(Report backups, Restored restoration) {
+            List<StatusCondition> all = new ArrayList<>(conditions);
+            backups.condition().ifPresent(all::add);
+            restoration.condition().ifPresent(all::add);
+            return new StatusContext(
+                    all,
+                    bound,
+                    unlabelledPasswords,
+                    doubts,
+                    passwordRotatedAt,
+                    tls,
+                    move,
+                    external,
+                    backups.last(),
+                    backups.schedule(),
+                    restoration.status(),
+                    autoscaling,
+                    update,
+                    sizing);
+        }
+
+        /** The same with what the operator has decided by itself. */
+        public StatusContext with(AutoscalingStep.Report scaled, MinorUpgradeStep.Report updated) {
+            List<StatusCondition> all = new ArrayList<>(conditions);
+            scaled.condition().ifPresent(all::add);
+            updated.condition().ifPresent(all::add);
+            return new StatusContext(
+                    all,
+                    bound,
+                    unlabelledPasswords,
+                    doubts,
+                    passwordRotatedAt,
+                    tls,
+                    move,
+                    external,
+                    lastBackup,
+                    backupSchedule,
+                    restored,
+                    scaled.status(),
+                    updated.status(),
+                    scaled.sizing());
+        }
+
+        private static TlsStatus tls(boolean speaksTls, TlsFiles files) {
+            TlsStatus status = new TlsStatus();
+            status.setEnabled(speaksTls);
+            status.setNotAfter(files.notAfter().toString());
+            return status;
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.redtier.operator.rediscluster.status;
+
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.rediscluster.sharding.Slots;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/** Prometheus metrics of the nodes of each RedisCluster, for alarms. Thread-safe. */
+@ApplicationScoped
+public class TopologyMetrics {
+
+    private final MeterRegistry registry;
+    private final Map<ResourceID, Meters> meters = new ConcurrentHashMap<>();
+
+    public TopologyMetrics(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    /**
+     * Takes note of an observation.
+     *
+     * @param cluster with its previous status
+     * @param terminating names of the pods that are being deleted
+     */
+    void update(RedisCluster cluster, RedisClusterStatus now, Set<String> terminating, Instant at) {
+        Meters of = meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)));
+        of.uncovered.set(uncoveredSlots(now));
+        of.failovers.increment(of.unplanned.count(cluster.getStatus(), now, terminating, at));
+        of.showPods(now.getNodes().stream()
+                .collect(Collectors.toMap(NodeStatus::getPod, node -> Boolean.TRUE.equals(node.getReady()))));
+    }
+
+    /** Records whether the sentinels are unable to replace the primary. */
+    void updateFailover(RedisCluster cluster, boolean unavailable) {
+        meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)))
+                .noFailover
+                .set(unavailable ? 1 : 0);
+    }
+
+    /** Nobody misses slots before the RedisCluster has been complete for the first time. */
+    private static int uncoveredSlots(RedisClusterStatus now) {
+        return now.getSlotsAssigned() == null || ClusterConditions.isForming(now)
+                ? 0
+                : Slots.COUNT - now.getSlotsAssigned();
+    }
+
+    /** Removes the metrics of a deleted RedisCluster. */
+    void remove(RedisCluster cluster) {
+        Meters gone = meters.remove(ResourceID.fromResource(cluster));
+        if (gone != null) {
+            gone.remove(registry);
+        }
+    }
+
+    private static Tags tags(RedisCluster cluster) {
+        return Tags.of(
+                "namespace", cluster.getMetadata().getNamespace(),
+                "name", cluster.getMetadata().getName());
+    }
+
+    /** Those of one RedisCluster. */
+    private static final class Meters {
+        private final AtomicInteger uncovered = new AtomicInteger();
+        private final Gauge uncoveredSlots;
+        private final AtomicInteger noFailover = new AtomicInteger();
+        private final Gauge failoverUnavailable;
+        private final UnplannedFailovers unplanned = new UnplannedFailovers();
+        private final Counter failovers;
+        private final MultiGauge pods;
+        private Map<String, Boolean> shown = Map.of();
+
+        Meters(MeterRegistry registry, Tags tags) {
+            uncoveredSlots = Gauge.builder("redtier.rediscluster.uncovered.slots", uncovered, AtomicInteger::get)
+                    .description("slots that nobody serves; mode Cluster")
+                    .tags(tags)
+                    .register(registry);
+            failoverUnavailable = Gauge.builder(
+                            "redtier.rediscluster.failover.unavailable", noFailover, AtomicInteger::get)
+                    .description("1 while too few sentinels work to replace the primary, else 0")
+                    .tags(tags)
+                    .register(registry);
+            failovers = Counter.builder("redtier.rediscluster.unplanned.failovers")
+                    .description("primaries that failed and were replaced")
+                    .tags(tags)
+                    .register(registry);
+            pods = MultiGauge.builder("redtier.rediscluster.pod.ready")
+                    .description("1 while a data pod serves, and is in sync if it is a replica, else 0")
+                    .tags(tags)
+                    .register(registry);
+        }
+
+        synchronized void showPods(Map<String, Boolean> ready) {
+            if (!ready.equals(shown)) {
+                pods.register(
+                        ready.entrySet().stream()
+                                .map(pod -> MultiGauge.Row.of(Tags.of("pod", pod.getKey()), pod.getValue() ? 1 : 0))
+                                .collect(Collectors.toList()),
+                        true);
+                shown = ready;
+            }
+        }
+
+        void remove(MeterRegistry registry) {
+            showPods(Map.of());
+            List.of(uncoveredSlots, failoverUnavailable, failovers).forEach(registry::remove);
+        }
+    }
+}

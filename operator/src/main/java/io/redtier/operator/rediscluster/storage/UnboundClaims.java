@@ -1,0 +1,131 @@
+package io.redtier.operator.rediscluster.storage;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RetainedVolumes;
+import io.redtier.operator.status.ServerRefusal;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Replaces PersistentVolumeClaims without a volume, so that a StorageClass can be corrected; also those that an earlier
+ * RedisCluster of the same name has left. One with a volume is never touched. Stateless.
+ */
+public final class UnboundClaims {
+
+    static final String REPLACED = "ReplacingClaims";
+    static final String KEPT = "ClaimsNotReplaced";
+
+    private UnboundClaims() {}
+
+    /**
+     * What has to go before claims of the wanted class can be made.
+     *
+     * @param set the StatefulSet, whose templates nobody can change; empty when it may stay
+     * @param claims without a volume
+     */
+    record Outdated(Optional<StatefulSet> set, List<PersistentVolumeClaim> claims) {
+
+        static final Outdated NOTHING = new Outdated(Optional.empty(), List.of());
+    }
+
+    /** @param set the one of the data pods, if there is any */
+    static Outdated choose(RedisCluster cluster, Optional<StatefulSet> set, Collection<PersistentVolumeClaim> claims) {
+        if (!ClusterSpec.isPersistent(cluster)) {
+            return Outdated.NOTHING;
+        }
+        String wanted = cluster.getSpec().getPersistence().getStorageClassName();
+        List<PersistentVolumeClaim> ours = claims.stream()
+                .filter(claim -> RetainedVolumes.ordinal(cluster, claim).isPresent())
+                .toList();
+        boolean corrected = ours.stream().allMatch(UnboundClaims::isEmpty)
+                && set.stream()
+                        .flatMap(present -> present.getSpec().getVolumeClaimTemplates().stream())
+                        .anyMatch(template -> !Objects.equals(template.getSpec().getStorageClassName(), wanted));
+        List<PersistentVolumeClaim> outdated = ours.stream()
+                .filter(UnboundClaims::isEmpty)
+                .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
+                .filter(claim -> isMadeForPods(cluster, claim))
+                .filter(claim -> wanted == null
+                        ? corrected || set.isEmpty()
+                        : !wanted.equals(claim.getSpec().getStorageClassName()))
+                .toList();
+        return new Outdated(corrected ? set : Optional.empty(), outdated);
+    }
+
+    /** Removes what has to go; says so while it is being made anew, or what keeps it. */
+    public static Optional<BlockingError> replace(RedisCluster cluster, Context<RedisCluster> context) {
+        Outdated outdated = choose(
+                cluster,
+                ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class)).stream()
+                        .filter(set -> set.getMetadata().getName().equals(ClusterNames.primary(cluster)))
+                        .findFirst(),
+                context.getSecondaryResources(PersistentVolumeClaim.class));
+        if (outdated.equals(Outdated.NOTHING)) {
+            return Optional.empty();
+        }
+        String names = outdated.claims().stream()
+                .map(claim -> claim.getMetadata().getName())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        try {
+            remove(cluster, outdated, context);
+        } catch (KubernetesClientException e) {
+            return Optional.of(new BlockingError(
+                    KEPT,
+                    "claims without a volume could not be replaced, it is tried again: " + ServerRefusal.advice(e)
+                            + ". By hand: kubectl delete pvc -n "
+                            + cluster.getMetadata().getNamespace() + " " + names.replace(",", "")));
+        }
+        return Optional.of(new BlockingError(REPLACED, "claims without a volume are made anew by the spec: " + names));
+    }
+
+    private static void remove(RedisCluster cluster, Outdated outdated, Context<RedisCluster> context) {
+        KubernetesClient client = context.getClient();
+        outdated.set().ifPresent(set -> client.resource(set)
+                .lockResourceVersion(set.getMetadata().getResourceVersion())
+                .delete());
+        for (PersistentVolumeClaim claim : outdated.claims()) {
+            // The version: it is another one as soon as the claim has a volume.
+            client.resource(claim)
+                    .lockResourceVersion(claim.getMetadata().getResourceVersion())
+                    .delete();
+            // A claim is made together with its pod; without a volume that has never run.
+            String pod = ClusterNames.primary(cluster) + "-"
+                    + RetainedVolumes.ordinal(cluster, claim).orElseThrow();
+            context.getSecondaryResourcesAsStream(Pod.class)
+                    .filter(waiting -> waiting.getMetadata().getName().equals(pod))
+                    .filter(waiting -> waiting.getSpec().getNodeName() == null)
+                    .forEach(waiting -> client.resource(waiting)
+                            .lockResourceVersion(waiting.getMetadata().getResourceVersion())
+                            .delete());
+        }
+    }
+
+    private static boolean isEmpty(PersistentVolumeClaim claim) {
+        return claim.getSpec().getVolumeName() == null;
+    }
+
+    /** Not one that a person has made to bring data along. */
+    private static boolean isMadeForPods(RedisCluster cluster, PersistentVolumeClaim claim) {
+        return claim.getMetadata().getLabels() != null
+                && cluster.getMetadata()
+                        .getName()
+                        .equals(claim.getMetadata().getLabels().get(Labels.CLUSTER))
+                && claim.getSpec().getDataSource() == null
+                && claim.getSpec().getDataSourceRef() == null;
+    }
+}

@@ -1,0 +1,90 @@
+package io.redtier.operator.rediscluster.storage;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RetainedVolumes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Checks PersistentVolumeClaims: reports those without a volume, and retained ones of another StorageClass than the
+ * spec names. Pure.
+ */
+public final class VolumeClasses {
+
+    public static final String OTHER_CLASS = "VolumesOfAnotherClass";
+    static final String MISSING = "VolumesMissing";
+
+    /** A volume is made in less, where there is one to be had. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private VolumeClasses() {}
+
+    public static Optional<BlockingError> problem(
+            RedisCluster cluster, Collection<PersistentVolumeClaim> claims, Instant now) {
+        if (!ClusterSpec.isPersistent(cluster)) {
+            return Optional.empty();
+        }
+        List<PersistentVolumeClaim> ours = claims.stream()
+                .filter(claim -> RetainedVolumes.ordinal(cluster, claim)
+                        .filter(ordinal -> ordinal < ClusterSpec.dataPods(cluster))
+                        .isPresent())
+                .toList();
+        String wanted = cluster.getSpec().getPersistence().getStorageClassName();
+        Predicate<PersistentVolumeClaim> isOfAnother = claim -> wanted != null
+                && claim.getSpec().getStorageClassName() != null
+                && !claim.getSpec().getStorageClassName().equals(wanted);
+        List<PersistentVolumeClaim> empty = ours.stream()
+                .filter(claim -> claim.getSpec().getVolumeName() == null)
+                .filter(claim -> isOfAnother.test(claim) || isLate(claim, now))
+                .toList();
+        if (!empty.isEmpty()) {
+            return Optional.of(missing(cluster, empty));
+        }
+        List<PersistentVolumeClaim> others = ours.stream().filter(isOfAnother).toList();
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BlockingError(
+                        OTHER_CLASS,
+                        "volumes that were kept are used as they are, though StorageClass " + wanted + " is asked for: "
+                                + names(others)
+                                + ". Where there are replicas, replace one volume at a time, and wait for Ready before"
+                                + " the next: kubectl delete pvc --wait=false -n "
+                                + cluster.getMetadata().getNamespace() + " <claim>, then delete its pod"));
+    }
+
+    private static boolean isLate(PersistentVolumeClaim claim, Instant now) {
+        return Optional.ofNullable(claim.getMetadata().getCreationTimestamp())
+                .map(Instant::parse)
+                .filter(made -> made.plus(PATIENCE).isBefore(now))
+                .isPresent();
+    }
+
+    private static BlockingError missing(RedisCluster cluster, List<PersistentVolumeClaim> empty) {
+        String namespace = " -n " + cluster.getMetadata().getNamespace();
+        String claims = empty.stream()
+                .map(claim -> " " + claim.getMetadata().getName())
+                .sorted()
+                .collect(Collectors.joining());
+        return new BlockingError(
+                MISSING,
+                "no volume for " + names(empty) + ". kubectl describe pvc" + namespace + claims
+                        + " says why. Where the StorageClass is wrong, correct spec.persistence.storageClassName:"
+                        + " claims without a volume are made anew");
+    }
+
+    private static String names(List<PersistentVolumeClaim> claims) {
+        return claims.stream()
+                .map(claim -> claim.getMetadata().getName() + " (StorageClass "
+                        + claim.getSpec().getStorageClassName() + ")")
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+}

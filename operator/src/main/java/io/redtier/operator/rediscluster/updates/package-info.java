@@ -1,2 +1,0 @@
-/** Minor versions of Redis that RedisClusters get by themselves. */
-package io.redtier.operator.rediscluster.updates;

@@ -1,0 +1,61 @@
+package io.redtier.operator.rediscluster.upgrade;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Which version of Redis follows which, as a ConfigMap of the platform team says: {@code 7.2: 7.2.11} is for all of 7.2. Pure.
+ *
+ * @param entries the data of the ConfigMap
+ */
+public record VersionCatalogue(Map<String, String> entries) {
+
+    /** Of the ConfigMap, in the operator's namespace. */
+    public static final String NAME = "redtier-versions";
+
+    public VersionCatalogue {
+        entries = Map.copyOf(entries);
+    }
+
+    /**
+     * The version that a RedisCluster is to be updated to; empty if it has the latest already.
+     *
+     * @param asked the version in its spec, which says which entry counts
+     * @param present the one that it has
+     * @throws IllegalArgumentException with the entry, what is wrong, and what to write instead
+     */
+    public Optional<String> successor(String asked, String present) {
+        return entries.entrySet().stream()
+                .filter(entry -> isPartOf(asked, entry.getKey()))
+                .max(Comparator.comparingInt(entry -> entry.getKey().length()))
+                .map(entry -> checked(entry.getKey(), entry.getValue().strip()))
+                .filter(next -> isLater(next, present));
+    }
+
+    private static boolean isPartOf(String version, String line) {
+        return version.equals(line) || version.startsWith(line + ".");
+    }
+
+    private static String checked(String line, String next) {
+        String entry = "ConfigMap " + NAME + ", entry " + line + ": ";
+        if (!next.matches("[0-9]{1,3}([.][0-9]{1,3}){1,2}")) {
+            throw new IllegalArgumentException(entry + "\"" + next + "\" is no version; write one such as 7.2.11");
+        }
+        if (numbers(next)[0] != numbers(line)[0]) {
+            throw new IllegalArgumentException(entry + next
+                    + " is another major version, which nobody gets without asking for it; write it into spec.version");
+        }
+        return next;
+    }
+
+    /** Also one that says more of the same: 7.2 is whatever 7.2 the registry has had when a pod was started. */
+    private static boolean isLater(String next, String version) {
+        return !next.equals(version) && Arrays.compare(numbers(next), numbers(version)) > 0;
+    }
+
+    private static int[] numbers(String version) {
+        return Arrays.stream(version.split("[.]")).mapToInt(Integer::parseInt).toArray();
+    }
+}

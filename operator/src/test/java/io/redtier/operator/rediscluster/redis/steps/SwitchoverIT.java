@@ -1,0 +1,291 @@
+package io.redtier.operator.rediscluster.redis.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
+import io.redtier.operator.rediscluster.plan.Switchover;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.LocalPods;
+import io.redtier.operator.rediscluster.redis.MuteSentinel;
+import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
+import io.redtier.operator.rediscluster.redis.TopologyObserver;
+import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Planned failovers under real sentinels, while a client writes to the old primary for as long as that takes writes.
+ */
+class SwitchoverIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final List<String> DATA = List.of("shop-0", "shop-1", "shop-2");
+    private static final List<String> SENTINELS = List.of("shop-sentinel-0", "shop-sentinel-1", "shop-sentinel-2");
+
+    private final RedisCluster cluster = Specs.sentinel();
+    private final ClusterCredentials credentials = new ClusterCredentials(
+            "shop",
+            cluster.getMetadata().getUid(),
+            "shop",
+            Optional.of(LocalPods.PASSWORD),
+            Optional.of(LocalPods.USERS.internal()));
+    private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
+    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+
+    @TempDir
+    Path directory;
+
+    private LocalPods pods;
+
+    @BeforeEach
+    void form() throws Exception {
+        pods = new LocalPods(directory, cluster);
+        Stream.concat(SENTINELS.stream(), DATA.stream()).forEach(pods::start);
+        await("two nodes follow the first")
+                .atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(JedisException.class)
+                .until(() -> {
+                    follow("shop-0");
+                    return true;
+                });
+        for (String sentinel : SENTINELS) {
+            try (Jedis jedis = connections.sentinel(pods.ip(sentinel), credentials)) {
+                jedis.sentinelMonitor("shop", pods.ip("shop-0"), 6379, 2);
+                jedis.sentinelSet(
+                        "shop",
+                        Map.of(
+                                // Longer than a busy machine lets a node wait: no failover but the one that is meant.
+                                "down-after-milliseconds", "10000",
+                                "failover-timeout", "20000",
+                                "auth-user", "redtier-sentinel",
+                                "auth-pass", LocalPods.USERS.internal().of(Owner.SENTINEL)));
+            }
+        }
+        await("every sentinel would promote both replicas").atMost(PATIENCE).until(() -> view().sentinels().stream()
+                .allMatch(sentinel -> sentinel.watch()
+                        .map(Watch::candidates)
+                        .map(all -> all.size() == 2)
+                        .orElse(false)));
+    }
+
+    private void follow(String leader) {
+        for (String pod : DATA) {
+            try (Jedis jedis = connections.redis(pods.ip(pod), credentials)) {
+                if (pod.equals(leader)) {
+                    jedis.replicaofNoOne();
+                } else {
+                    jedis.replicaof(pods.ip(leader), 6379);
+                }
+            }
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        observer.stop();
+        pods.close();
+    }
+
+    @Test
+    void nothingIsLostWhenTheSentinelFailsOverAndDoesNotAnswer() throws Exception {
+        ClusterView view = view();
+        SentinelView real = view.sentinels().get(0);
+        String detour = pods.freeAddress();
+        try (MuteSentinel mute = new MuteSentinel(detour, real.ip())) {
+            SentinelView sentinel = new SentinelView(real.pod(), real.uid(), detour, true, real.watch());
+            Connections impatient = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(3));
+            CompletableFuture<Long> written = write();
+
+            new SwitchoverExecutor(impatient)
+                    .execute(
+                            new Switchover(view.nodes().get(0), view.nodes().subList(1, 3), sentinel, "it is a test"),
+                            credentials,
+                            successor -> {});
+
+            assertNothingIsLost(written);
+        }
+    }
+
+    /** The sentinels take some 20 s to make a replica of the old primary by themselves. */
+    @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    void nothingIsLostWhenTheOperatorDiesAfterItHasAskedForTheFailover() {
+        CompletableFuture<Long> written = write();
+        try (Jedis primary = connections.redis(pods.ip("shop-0"), credentials);
+                Jedis sentinel = connections.sentinel(pods.ip("shop-sentinel-0"), credentials)) {
+            WriteFence gate = new WriteFence(primary);
+            gate.pause(primary);
+            await("the replicas catch up")
+                    .atMost(PATIENCE)
+                    .until(() -> view().nodes().stream()
+                                    .map(node -> node.data().offset())
+                                    .distinct()
+                                    .count()
+                            == 1);
+            gate.demandReplicas(primary);
+            sentinel.sentinelFailover("shop");
+        }
+
+        assertNothingIsLost(written);
+    }
+
+    @Test
+    void aPrimaryThatIsToldToEndHandsOverFirst() throws Exception {
+        CompletableFuture<Long> written = write();
+
+        assertThat(pods.run("shop-0", "hand-over-sentinel.sh"))
+                .as(pods.log("shop-0"))
+                .isZero();
+
+        assertNothingIsLost(written);
+        assertThat(pods.run("shop-0", "hand-over-sentinel.sh"))
+                .as("a replica has nothing to hand over")
+                .isZero();
+        assertThat(pods.log("shop-0")).containsOnlyOnce("to promote a replica");
+    }
+
+    /** A sentinel that had no processor time for a moment says OK and does nothing for half a minute. */
+    @Test
+    void aSentinelInTiltKeepsNobodyWaiting() throws Exception {
+        pods.kill("shop-2"); // so that promotion disconnects the only replica
+        ClusterView view = view();
+        SentinelView real = view.sentinels().get(0);
+        String detour = pods.freeAddress();
+        CompletableFuture<Long> written = write();
+        try (MuteSentinel late = new MuteSentinel(detour, real.ip(), () -> freeze(real.pod()))) {
+            SentinelView sentinel = new SentinelView(real.pod(), real.uid(), detour, true, real.watch());
+            Connections impatient = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(3));
+
+            assertThatThrownBy(() -> new SwitchoverExecutor(impatient)
+                            .execute(switchover(view, sentinel), credentials, successor -> {}))
+                    .isInstanceOf(JedisException.class)
+                    .hasMessageContaining("fell into TILT");
+        }
+        assertWritesGoOn();
+        assertThat(view().sentinels().get(0).watch().orElseThrow().candidates())
+                .as("whom it would promote now")
+                .isEmpty();
+        assertThatThrownBy(() -> new SwitchoverExecutor(connections)
+                        .execute(switchover(view, real), credentials, successor -> {}))
+                .isInstanceOf(JedisException.class)
+                .hasMessageContaining("is in TILT");
+        assertWritesGoOn();
+
+        assertThat(pods.run("shop-0", "hand-over-sentinel.sh"))
+                .as(pods.log("shop-0"))
+                .isZero();
+
+        assertThat(written).as("clients are let go at once").succeedsWithin(Duration.ofSeconds(5));
+        try (Jedis jedis = connections.redis(pods.ip("shop-0"), credentials)) {
+            assertThat(jedis.info("replication")).as(pods.log("shop-0")).contains("role:slave");
+        }
+        assertNothingIsLost(written);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = Tier.PROPERTY,
+            matches = Tier.FULL,
+            disabledReason = "what ends soon is seldom late")
+    void aPrimaryEndsSoonWhenAllPodsGo() {
+        CompletableFuture<Integer> handOver =
+                CompletableFuture.supplyAsync(() -> pods.run("shop-0", "hand-over-sentinel.sh"));
+        await("a sentinel is asked").atMost(PATIENCE).until(() -> pods.log("shop-0")
+                .contains("to promote a replica"));
+        Stream.concat(SENTINELS.stream(), DATA.stream().skip(1)).forEach(pods::kill);
+
+        assertThat(handOver).as(pods.log("shop-0")).succeedsWithin(Duration.ofSeconds(10));
+    }
+
+    private static Switchover switchover(ClusterView view, SentinelView sentinel) {
+        return new Switchover(view.nodes().get(0), List.of(view.nodes().get(1)), sentinel, "it is a test");
+    }
+
+    /** For longer than a sentinel takes for natural. */
+    private void freeze(String pod) {
+        pods.signal(pod, "STOP");
+        CompletableFuture.delayedExecutor(2500, TimeUnit.MILLISECONDS).execute(() -> pods.signal(pod, "CONT"));
+    }
+
+    private void assertWritesGoOn() {
+        try (Jedis jedis = new Jedis(pods.ip("shop-0"), 6379, 3000)) {
+            jedis.auth(LocalPods.PASSWORD);
+            assertThat(jedis.incr("count")).isPositive();
+        }
+    }
+
+    /** Counts on the old primary until that refuses it or closes the connection. */
+    private CompletableFuture<Long> write() {
+        CompletableFuture<Long> begun = new CompletableFuture<>();
+        CompletableFuture<Long> last = CompletableFuture.supplyAsync(() -> {
+            long count = 0;
+            try (Jedis jedis = new Jedis(pods.ip("shop-0"), 6379, 120_000)) {
+                jedis.auth(LocalPods.PASSWORD);
+                while (true) {
+                    try {
+                        count = jedis.incr("count");
+                        begun.complete(count);
+                    } catch (JedisDataException e) {
+                        if (!e.getMessage().startsWith("NOREPLICAS")) {
+                            throw e;
+                        }
+                    }
+                }
+            } catch (JedisException e) {
+                begun.completeExceptionally(e);
+                return count;
+            }
+        });
+        begun.join();
+        return last;
+    }
+
+    private void assertNothingIsLost(CompletableFuture<Long> written) {
+        long acknowledged =
+                written.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        ClusterView after = await("there is one primary, and the old one follows it")
+                .atMost(PATIENCE)
+                .until(
+                        this::view,
+                        view -> view.nodes().stream()
+                                                .filter(NodeView::isPrimary)
+                                                .count()
+                                        == 1
+                                && !view.nodes().get(0).isPrimary());
+        NodeView primary =
+                after.nodes().stream().filter(NodeView::isPrimary).findFirst().orElseThrow();
+        try (Jedis jedis = connections.redis(primary.ip(), credentials)) {
+            assertThat(Long.parseLong(jedis.get("count"))).isGreaterThanOrEqualTo(acknowledged);
+        }
+        assertThat(acknowledged).isPositive();
+    }
+
+    private ClusterView view() {
+        return observer.observe(
+                credentials, pods.refs(false), pods.refs(true), "shop-0", "", new ObservedNodeConfig(List.of(), false));
+    }
+}

@@ -1,0 +1,65 @@
+package io.redtier.operator.rediscluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.prometheus.PrometheusConfig;
+import io.micrometer.prometheus.PrometheusMeterRegistry;
+import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.MetricsTable;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+@SuppressWarnings("deprecation") // Quarkus has this registry
+class ClusterMetricsTest {
+
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final ClusterMetrics metrics = new ClusterMetrics(registry);
+
+    @Test
+    void nothingIsLeftOfAClusterThatIsGone() {
+        RedisCluster shop = cluster("shop");
+        metrics.update(shop, true, 2, Optional.of(Instant.ofEpochSecond(7)));
+        metrics.primaryChanged(shop);
+        metrics.update(cluster("other"), true, 2, Optional.empty());
+        assertThat(registry.get("redtier.rediscluster.primary.changes")
+                        .counter()
+                        .count())
+                .isEqualTo(1);
+
+        metrics.remove(shop);
+
+        assertThat(registry.getMeters()).hasSize(5).allMatch(meter -> "other"
+                .equals(meter.getId().getTag("name")));
+    }
+
+    @Test
+    void theyAreThoseOfTheManual() {
+        PrometheusMeterRegistry prometheus = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        ClusterMetrics served = new ClusterMetrics(prometheus);
+        served.update(cluster("shop"), true, 2, Optional.empty());
+        served.primaryChanged(cluster("shop"));
+        NodeStatus node = new NodeStatus();
+        node.setPod("shop-0");
+        RedisClusterStatus status = new RedisClusterStatus();
+        status.setNodes(List.of(node));
+        new TopologyMetrics(prometheus).update(cluster("shop"), status, Set.of(), Instant.EPOCH);
+
+        Map<String, Set<String>> listed = MetricsTable.labels("Operator");
+        listed.keySet().removeIf(name -> !name.startsWith("redtier_rediscluster_"));
+        assertThat(MetricsTable.served(prometheus.scrape())).isEqualTo(listed);
+    }
+
+    private static RedisCluster cluster(String name) {
+        RedisCluster cluster = new RedisCluster();
+        cluster.getMetadata().setNamespace("shop");
+        cluster.getMetadata().setName(name);
+        return cluster;
+    }
+}

@@ -1,0 +1,93 @@
+package io.redtier.operator.rediscluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class TopologyMetricsTest {
+
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final TopologyMetrics metrics = new TopologyMetrics(registry);
+    private final RedisCluster shop = new RedisCluster();
+
+    TopologyMetricsTest() {
+        shop.getMetadata().setNamespace("shop");
+        shop.getMetadata().setName("shop");
+    }
+
+    @Test
+    void showsSlotsThatNobodyServesOnceItWasComplete() {
+        metrics.update(shop, status("Forming", 0), Set.of(), Instant.EPOCH);
+        assertThat(gauge("uncovered.slots")).isZero();
+
+        metrics.update(shop, status("SlotsUnserved", 10923), Set.of(), Instant.EPOCH);
+        assertThat(gauge("uncovered.slots")).isEqualTo(5461);
+    }
+
+    @Test
+    void showsWhetherSentinelsCanFailOver() {
+        metrics.updateFailover(shop, true);
+        assertThat(gauge("failover.unavailable")).isEqualTo(1);
+
+        metrics.updateFailover(shop, false);
+        assertThat(gauge("failover.unavailable")).isZero();
+    }
+
+    @Test
+    void showsThePodsThatThereAre() {
+        metrics.update(
+                shop, status("Serving", null, pod("shop-0", true), pod("shop-1", false)), Set.of(), Instant.EPOCH);
+        assertThat(pods()).containsExactlyInAnyOrder("shop-0=1", "shop-1=0");
+
+        metrics.update(shop, status("Serving", null, pod("shop-0", true)), Set.of(), Instant.EPOCH);
+        assertThat(pods()).containsExactly("shop-0=1");
+    }
+
+    @Test
+    void nothingIsLeftOfAClusterThatIsGone() {
+        metrics.update(shop, status("Serving", null, pod("shop-0", true)), Set.of(), Instant.EPOCH);
+
+        metrics.remove(shop);
+
+        assertThat(registry.getMeters()).isEmpty();
+    }
+
+    private double gauge(String name) {
+        return registry.get("redtier.rediscluster." + name).gauge().value();
+    }
+
+    private Stream<String> pods() {
+        return registry.get("redtier.rediscluster.pod.ready").gauges().stream()
+                .map(pod -> pod.getId().getTag("pod") + "=" + (int) pod.value());
+    }
+
+    private static RedisClusterStatus status(String reason, Integer slots, NodeStatus... nodes) {
+        RedisClusterStatus status = new RedisClusterStatus();
+        status.setSlotsAssigned(slots);
+        status.setNodes(List.of(nodes));
+        status.setConditions(List.of(new ConditionBuilder()
+                .withType(ClusterConditions.READY)
+                .withStatus("True")
+                .withReason(reason)
+                .build()));
+        return status;
+    }
+
+    private static NodeStatus pod(String name, boolean ready) {
+        NodeStatus node = new NodeStatus();
+        node.setPod(name);
+        node.setRole(NodeRole.Replica);
+        node.setReady(ready);
+        return node;
+    }
+}
