@@ -8,6 +8,8 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.status.PolicyProblemMetrics;
+import io.redtier.operator.policy.watch.PolicyWatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 

@@ -3,10 +3,22 @@ package io.redtier.operator.policy;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.instances.InstanceReports;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.publish.CachePurge;
+import io.redtier.operator.policy.publish.SuspendedCaches;
+import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.status.PolicyReporter;
+import io.redtier.operator.policy.status.PolicyStatuses;
+import io.redtier.operator.policy.status.PolicyWarnings;
+import io.redtier.operator.policy.status.SidecarWarnings;
+import io.redtier.operator.policy.status.UncachedValues;
+import io.redtier.operator.policy.status.WithheldResponses;
+import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
@@ -32,7 +44,7 @@ public class PolicyReconciliation {
     private final WorkloadPublisher publisher;
     private final InstanceReports reports;
     private final PolicyReporter reporter;
-    private final CacheEmptying emptying;
+    private final CachePurge emptying;
     private final SuspendedCaches suspended;
     private final Clock clock;
 
@@ -41,7 +53,7 @@ public class PolicyReconciliation {
             WorkloadPublisher publisher,
             InstanceReports reports,
             PolicyReporter reporter,
-            CacheEmptying emptying,
+            CachePurge emptying,
             SuspendedCaches suspended,
             Clock clock) {
         this.watch = watch;
@@ -87,7 +99,7 @@ public class PolicyReconciliation {
                 .toList();
         PolicyStatus status =
                 PolicyStatuses.of(policy, targets, notReady(policy), bypasses(policy), before, clock.instant());
-        CacheEmptying.Outcome emptied = emptying.emptyIfRequested(policy, targets, before);
+        CachePurge.Outcome emptied = emptying.emptyIfRequested(policy, targets, before);
         show(emptied, policy, before, status);
         Optional<Duration> again = Stream.concat(
                         emptied.again().stream(), publishResults.stream().flatMap(result -> result.again().stream()))
@@ -96,7 +108,7 @@ public class PolicyReconciliation {
             return new Outcome(Optional.empty(), again);
         }
         if (!suspended.settle(policy, targets, before, status)) {
-            return new Outcome(Optional.empty(), Optional.of(CacheEmptying.RETRY));
+            return new Outcome(Optional.empty(), Optional.of(CachePurge.RETRY));
         }
         report(object, policy, targets, before, status);
         reportEnforced(object, before, status);
@@ -104,14 +116,14 @@ public class PolicyReconciliation {
         PolicyWarnings.TYPES.forEach(type -> reportNew(type, object, before, status));
         reportNew(WithheldResponses.RESPONSES_NOT_CACHED, object, before, status);
         reportNew(UncachedValues.VALUES_NOT_CACHED, object, before, status);
-        reportNew(CacheEmptying.NOT_EMPTIED, object, before, status);
+        reportNew(CachePurge.NOT_EMPTIED, object, before, status);
         if (emptied.isNew()) {
             reporter.emptied(object, emptied.emptied());
         }
         return new Outcome(status.equals(before) ? Optional.empty() : Optional.of(status), again);
     }
 
-    private void show(CacheEmptying.Outcome emptied, Policy policy, PolicyStatus before, PolicyStatus status) {
+    private void show(CachePurge.Outcome emptied, Policy policy, PolicyStatus before, PolicyStatus status) {
         status.setEmptied(emptied.emptied());
         List<StatusCondition> more = Stream.concat(
                         emptied.trouble().stream(), SuspendedCaches.resuming(policy, before, status).stream())

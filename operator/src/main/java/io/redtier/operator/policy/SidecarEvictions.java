@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.policy.status.PolicyReporter;
+import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.webhook.InjectedPod;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.redtier.operator.webhook.SidecarEviction;

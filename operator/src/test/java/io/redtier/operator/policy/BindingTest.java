@@ -2,8 +2,8 @@ package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.Bindings.Binding;
-import io.redtier.operator.policy.WorkloadUsers.Login;
+import io.redtier.operator.policy.publish.Bindings.Binding;
+import io.redtier.operator.policy.publish.WorkloadUsers.Login;
 import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
 import io.redtier.operator.policy.rules.ClusterId;

@@ -18,10 +18,10 @@ import io.redtier.operator.Labels;
 import io.redtier.runtime.document.Workload;
 
 /** Makes the objects of tests, written as people write them. */
-record PolicyObjects(KubernetesClient client, String redisHost, String password) {
+public record PolicyObjects(KubernetesClient client, String redisHost, String password) {
 
     /** A namespace with a RedisCluster {@code redis} and a Deployment {@code catalog}. */
-    void shop(String namespace) {
+    public void shop(String namespace) {
         namespace(namespace, "");
         redisCluster(namespace, "redis", "noeviction", "");
         deployment(namespace, "catalog");
@@ -160,7 +160,7 @@ record PolicyObjects(KubernetesClient client, String redisHost, String password)
     }
 
     /** A CachePolicy with one cache for Deployment catalog. */
-    void cachePolicy(String namespace, String name, String cluster, String prefix, String entries) {
+    public void cachePolicy(String namespace, String name, String cluster, String prefix, String entries) {
         cachePolicy(new Workload(namespace, "Deployment", "catalog"), name, cluster, prefix, entries);
     }
 
@@ -178,7 +178,7 @@ record PolicyObjects(KubernetesClient client, String redisHost, String password)
     }
 
     /** A RateLimitPolicy with one limit for Deployment catalog. */
-    void limitPolicy(String namespace, String name, int limit) {
+    public void limitPolicy(String namespace, String name, int limit) {
         apply(RateLimitPolicy.class, """
                 metadata: {namespace: %s, name: %s}
                 spec:

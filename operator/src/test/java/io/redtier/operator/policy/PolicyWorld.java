@@ -19,6 +19,15 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
+import io.redtier.operator.policy.instances.InstanceReports;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.publish.CachePurge;
+import io.redtier.operator.policy.publish.SuspendedCaches;
+import io.redtier.operator.policy.publish.WorkloadPublisher;
+import io.redtier.operator.policy.redis.RedisDocuments;
+import io.redtier.operator.policy.status.PolicyProblemMetrics;
+import io.redtier.operator.policy.status.PolicyReporter;
+import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
@@ -45,9 +54,9 @@ import redis.clients.jedis.exceptions.JedisException;
  * The policy controllers on an API server without nodes, and one real Redis that plays the primary of every
  * RedisCluster: their reconciler does not run, tests write the status.
  */
-final class PolicyWorld implements AutoCloseable {
+public final class PolicyWorld implements AutoCloseable {
 
-    static final String PASSWORD = "a+b c";
+    public static final String PASSWORD = "a+b c";
 
     /** What one namespace may have here; more than any other test needs. */
     static final int MOST_POLICIES = 40;
@@ -94,12 +103,12 @@ final class PolicyWorld implements AutoCloseable {
         PolicyReporter reporter =
                 new PolicyReporter(new EventRecorder(kubernetes, clock, settings.operator()), metrics, watch);
         RedisDocuments documents = new RedisDocuments(settings.operator());
-        CacheEmptying emptying = new CacheEmptying(watch, kubernetes, documents, clock);
+        CachePurge emptying = new CachePurge(watch, kubernetes, documents, clock);
         SuspendedCaches suspended = new SuspendedCaches(emptying);
         WorkloadPublisher publisher =
                 new WorkloadPublisher(watch, kubernetes, documents, reporter, suspended, settings.policy(), clock) {
                     @Override
-                    PublishResult publish(Workload workload) {
+                    public PublishResult publish(Workload workload) {
                         publications.merge(workload.namespace(), 1, Integer::sum);
                         return super.publish(workload);
                     }
@@ -136,7 +145,7 @@ final class PolicyWorld implements AutoCloseable {
         operator = start(operatorClient.client());
     }
 
-    KubernetesClient client() {
+    public KubernetesClient client() {
         return client;
     }
 
@@ -149,12 +158,12 @@ final class PolicyWorld implements AutoCloseable {
         return metrics;
     }
 
-    RedisProcess redis() {
+    public RedisProcess redis() {
         return redis;
     }
 
     /** Fails if the controllers have done anything that the chart does not grant the operator. */
-    void assertRightsSuffice() {
+    public void assertRightsSuffice() {
         assertThat(operatorClient.readsOfAllSecrets())
                 .as("reads of Secrets that are not the operator's, without their name")
                 .isEmpty();
@@ -177,7 +186,7 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** Makes objects. */
-    PolicyObjects objects() {
+    public PolicyObjects objects() {
         return new PolicyObjects(client, redis.host(), PASSWORD);
     }
 
@@ -189,7 +198,7 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** The document in the ConfigMap of Deployment catalog; null if there is none. */
-    PolicyDocument document(String namespace) {
+    public PolicyDocument document(String namespace) {
         ConfigMap map = configMap(namespace);
         return map == null
                 ? null
@@ -197,7 +206,7 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** The document in Redis of Deployment catalog; null if there is none. */
-    PolicyDocument inRedis(String namespace) {
+    public PolicyDocument inRedis(String namespace) {
         try (Jedis jedis = redis.connect()) {
             String json = jedis.get(KeySchema.policyKey(new Workload(namespace, "Deployment", "catalog")));
             return json == null ? null : PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8));
@@ -205,7 +214,7 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** Waits until the ConfigMap and Redis hold the same document. */
-    PolicyDocument published(String namespace) {
+    public PolicyDocument published(String namespace) {
         eventually(
                 "the same document in ConfigMap and Redis",
                 () -> assertThat(inRedis(namespace)).isNotNull().isEqualTo(document(namespace)));
@@ -225,12 +234,13 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** Waits for a condition of a CachePolicy and returns its message. */
-    String condition(String namespace, String policy, String type, String reason) {
+    public String condition(String namespace, String policy, String type, String reason) {
         return condition(CachePolicy.class, namespace, policy, type, reason);
     }
 
     /** Waits for a condition and returns its message. */
-    String condition(Class<? extends HasMetadata> kind, String namespace, String policy, String type, String reason) {
+    public String condition(
+            Class<? extends HasMetadata> kind, String namespace, String policy, String type, String reason) {
         AtomicReference<Condition> seen = new AtomicReference<>();
         eventually(policy + " is " + type + ": " + reason, () -> {
             seen.set(find(kind, namespace, policy, type));
@@ -259,7 +269,7 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** Waits for an Event about a policy. */
-    void event(String namespace, String policy, String reason, String part) {
+    public void event(String namespace, String policy, String reason, String part) {
         eventually("Event " + reason + " about " + policy, () -> assertThat(
                         client.v1().events().inNamespace(namespace).list().getItems())
                 .filteredOn(event -> event.getInvolvedObject().getName().equals(policy)
@@ -269,7 +279,7 @@ final class PolicyWorld implements AutoCloseable {
     }
 
     /** Changes an object as kubectl edit does: read again and written again where the operator came in between. */
-    <T> void edit(Resource<T> resource, Consumer<T> change) {
+    public <T> void edit(Resource<T> resource, Consumer<T> change) {
         await("the edit meets no other's write").atMost(PATIENCE).until(() -> {
             try {
                 resource.edit(object -> {
@@ -286,7 +296,7 @@ final class PolicyWorld implements AutoCloseable {
         });
     }
 
-    void eventually(String what, ThrowingRunnable assertion) {
+    public void eventually(String what, ThrowingRunnable assertion) {
         await(what)
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(100))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Gives tests the one {@link PolicyWorld} of the run; each test uses a namespace of its own in it. */
-final class PolicyWorldExtension implements ParameterResolver {
+public final class PolicyWorldExtension implements ParameterResolver {
 
     private record Lifetime(PolicyWorld world, Path directory) implements AutoCloseable {
 

@@ -2,6 +2,7 @@ package io.redtier.operator.policy;
 
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -10,11 +11,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /** The operator's settings as they are by default, but for what a test changes. */
-record Settings(OperatorConfig operator, PolicySettings policy, InjectionSettings injection) {
+public record Settings(OperatorConfig operator, PolicySettings policy, InjectionSettings injection) {
 
     private static final int PRIORITY = 200;
 
-    static Settings with(Map<String, String> changes) {
+    public static Settings with(Map<String, String> changes) {
         SmallRyeConfig config = new SmallRyeConfigBuilder()
                 .withConverter(Duration.class, PRIORITY, new DurationConverter())
                 .withMapping(OperatorConfig.class)

@@ -6,6 +6,8 @@ import io.redtier.operator.ServerLine;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

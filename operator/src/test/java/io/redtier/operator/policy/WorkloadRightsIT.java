@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,17 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /** The Secrets of Deployment catalog and of its user on RedisCluster redis, in one namespace. */
-record WorkloadSecrets(PolicyWorld world, String namespace) {
+public record WorkloadSecrets(PolicyWorld world, String namespace) {
 
     /** The user, by what the RedisCluster is told. */
-    AclUser user() {
+    public AclUser user() {
         Secret secret = ofUser();
         assertThat(secret).isNotNull();
         return UserSecret.read(secret).orElseThrow();
     }
 
     /** What the RedisCluster is told; null if nothing. */
-    Secret ofUser() {
+    public Secret ofUser() {
         return world.client()
                 .secrets()
                 .inNamespace(namespace)
@@ -29,7 +29,7 @@ record WorkloadSecrets(PolicyWorld world, String namespace) {
     }
 
     /** The binding; null if there is none. */
-    Secret ofBinding() {
+    public Secret ofBinding() {
         return world.client()
                 .secrets()
                 .inNamespace(namespace)
@@ -38,7 +38,7 @@ record WorkloadSecrets(PolicyWorld world, String namespace) {
     }
 
     /** An entry of the binding. */
-    String binding(String entry) {
+    public String binding(String entry) {
         return new String(Base64.getDecoder().decode(ofBinding().getData().get(entry)), StandardCharsets.UTF_8);
     }
 }

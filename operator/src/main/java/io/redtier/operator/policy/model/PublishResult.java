@@ -1,0 +1,134 @@
+package io.redtier.operator.policy.model;
+
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.Resolution.Decision;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Result of publishing for a workload. Immutable.
+ *
+ * @param workload which
+ * @param decisions about each policy that is attached to it
+ * @param document what is in the ConfigMap now; empty if there is none
+ * @param problems per RedisCluster, why Redis or the binding Secret does not have what it should (yet)
+ * @param refusal why the API server does not take the ConfigMap or the Secret, in its words; empty if it does
+ * @param again when to look again, at the latest; empty if only a change gives reason to
+ * @param fresh whether the document or a pod is so new that instances may be about to report
+ * @param unchangedSince generation of the first document that says what this one says of a policy and of the RedisClusters
+ *     that it names, as far as that is remembered
+ * @param instances what is known of those of the workload that live
+ */
+public record PublishResult(
+        Workload workload,
+        Map<PolicyId, Decision> decisions,
+        Optional<PolicyDocument> document,
+        Map<ClusterId, String> problems,
+        Optional<String> refusal,
+        Optional<Duration> again,
+        boolean fresh,
+        Map<PolicyId, Long> unchangedSince,
+        Instances instances) {
+
+    public PublishResult {
+        decisions = Map.copyOf(decisions);
+        problems = Map.copyOf(problems);
+        unchangedSince = Map.copyOf(unchangedSince);
+    }
+
+    /** One that the API server did not refuse. */
+    public PublishResult(
+            Workload workload,
+            Map<PolicyId, Decision> decisions,
+            Optional<PolicyDocument> document,
+            Map<ClusterId, String> problems,
+            Optional<Duration> again) {
+        this(workload, decisions, document, problems, Optional.empty(), again, false, Map.of(), Instances.UNKNOWN);
+    }
+
+    /** One that it did refuse; {@code before} is the document published last, or null. */
+    public static PublishResult refused(
+            Workload workload, Map<PolicyId, Decision> decisions, PolicyDocument before, String words, Duration again) {
+        return new PublishResult(
+                workload,
+                decisions,
+                Optional.ofNullable(before),
+                Map.of(),
+                Optional.of(words),
+                Optional.of(again),
+                false,
+                Map.of(),
+                Instances.UNKNOWN);
+    }
+
+    /** The same with what is known of the instances, to be looked at again after {@code next} at the latest. */
+    public PublishResult with(Instances heard, boolean isFresh, Duration next) {
+        return new PublishResult(
+                workload,
+                decisions,
+                document,
+                problems,
+                refusal,
+                Optional.of(again.filter(earlier -> earlier.compareTo(next) < 0).orElse(next)),
+                isFresh,
+                unchangedSince,
+                heard);
+    }
+
+    /** The same when some time has passed of that until the next look. */
+    public PublishResult sooner(Duration passed) {
+        Optional<Duration> left = again.map(whole -> whole.minus(passed));
+        return new PublishResult(
+                workload, decisions, document, problems, refusal, left, fresh, unchangedSince, instances);
+    }
+
+    /** The same with the decision about one policy alone, and more that its owner should know if it is accepted. */
+    public PublishResult about(PolicyId policy, List<String> warnings) {
+        Decision decision = decisions.get(policy);
+        Map<PolicyId, Decision> warned = decision == null
+                ? Map.of()
+                : Map.of(policy, new Decision(decision.acceptance().warning(warnings), decision.inForce()));
+        return new PublishResult(
+                workload, warned, document, problems, refusal, again, fresh, unchangedSince, instances);
+    }
+
+    /** The same with the generation from which on each policy's part is as it is. */
+    public PublishResult unchanged(Map<PolicyId, Long> since) {
+        return new PublishResult(workload, decisions, document, problems, refusal, again, fresh, since, instances);
+    }
+
+    /** Results are keys while a status is made, which must not take longer for all else that is in the document. */
+    @Override
+    public int hashCode() {
+        return workload.hashCode();
+    }
+
+    /**
+     * What is known of the live instances of a workload. Immutable.
+     *
+     * @param reports what they said last
+     * @param silent the ready pods that say nothing although others of the workload do, sorted: they are cut off from Redis, or
+     *     have no Redtier
+     */
+    public record Instances(List<InstanceReport> reports, List<String> silent) {
+
+        /** Nobody has said anything: an application without Redtier, as far as is known. */
+        static final Instances UNKNOWN = new Instances(List.of(), List.of());
+
+        public Instances {
+            reports = List.copyOf(reports);
+            silent = List.copyOf(silent);
+        }
+
+        /** The names under which instances report; one pod may hold several. */
+        public List<String> reporting() {
+            return reports.stream().map(InstanceReport::instance).toList();
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.ClusterKind;
+import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.model.PublishedObjects;
+import io.redtier.operator.policy.publish.WorkloadUsers.Login;
+import io.redtier.operator.policy.redis.DocumentSigner;
+import io.redtier.operator.policy.rules.ClusterFacts;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.document.DocumentSignature;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The binding Secrets of workloads, and the users that they name. Thread-safe for different workloads. */
+public final class Bindings {
+
+    private final PolicyWatch watch;
+
+    Bindings(PolicyWatch watch) {
+        this.watch = watch;
+    }
+
+    /**
+     * Writes the binding of a workload, and tells each RedisCluster of the user that it names.
+     *
+     * @param signer whose key it gets
+     * @param prefixes of the keys that the workload needs on each cluster of the document
+     * @return the users of those clusters that ask for a password
+     */
+    Map<ClusterId, AclUser> apply(
+            PolicyDocument document,
+            ClusterEndpoints.Known known,
+            List<Policy> owners,
+            WorkloadUsers users,
+            DocumentSigner signer,
+            Map<ClusterId, SortedSet<String>> prefixes) {
+        Secret before = secret(document.workload());
+        Binding binding = new Binding(before == null ? null : before.getData());
+        Map<ClusterId, AclUser> told = new TreeMap<>();
+        prefixes.forEach((id, needed) -> {
+            Optional<ClusterObject> cluster = watch.cluster(id);
+            if (cluster.isEmpty() || !known.passwords().containsKey(id)) {
+                binding.keep(id.bindingPath());
+                return;
+            }
+            ClusterFacts facts = cluster.get().facts();
+            Map<String, String> entries = known.entries().getOrDefault(id, Map.of());
+            if (known.passwords().get(id).isEmpty() || known.shared().containsKey(id)) {
+                binding.add(facts, known.shared().get(id), entries);
+                users.remove(id);
+            } else {
+                Login login = users.login(cluster.get(), id, before);
+                binding.add(facts, login, entries);
+                told.put(id, users.define(cluster.get(), id, login, needed));
+            }
+        });
+        // For instances that have yet to load the document without them.
+        users.present().stream().filter(id -> !prefixes.containsKey(id)).forEach(id -> binding.keep(id.bindingPath()));
+        binding.addSigningKey(signer.key(before));
+        write(PublishedObjects.bindingSecret(document.workload(), binding.data(), owners), before);
+        return told;
+    }
+
+    /**
+     * Reduces the binding of a workload without policies to the credentials of its remaining users, for instances that
+     * run on and for policies that come back; deletes it with the last of them.
+     */
+    void withdraw(Workload workload, WorkloadUsers users, DocumentSigner signer) {
+        Secret before = secret(workload);
+        if (before == null) {
+            return;
+        }
+        Binding binding = new Binding(before.getData());
+        new TreeSet<>(users.present()).forEach(id -> binding.keep(id.bindingPath()));
+        if (binding.data().isEmpty()) {
+            watch.secrets().delete(before);
+        } else {
+            binding.addSigningKey(signer.key(before));
+            // Owned by no policy: Kubernetes would delete it with the last one.
+            write(PublishedObjects.bindingSecret(workload, binding.data(), List.of()), before);
+        }
+    }
+
+    private void write(Secret wanted, Secret before) {
+        Secret desired = watch.installation().own(wanted);
+        if (!PublishedObjects.isAsDesired(desired, before)) {
+            watch.secrets().apply(desired);
+        }
+    }
+
+    /** The Secret with the binding; null if there is none. */
+    Secret secret(Workload workload) {
+        return watch.secrets().get(workload.namespace(), PublishedNames.bindingSecret(workload));
+    }
+
+    /**
+     * The entries of a binding Secret, in the layout of the Service Binding specification: for each cluster with its
+     * prefix, and for the first one by name without, for consumers that know one binding only. Pure once filled; not
+     * thread-safe.
+     */
+    public static final class Binding {
+
+        private final Map<String, String> data = new TreeMap<>();
+        private final Map<String, String> before;
+        private boolean first = true;
+
+        /**
+         * An empty binding.
+         *
+         * @param before the entries of the Secret as it is, in Base64; may be null
+         */
+        public Binding(Map<String, String> before) {
+            this.before = before == null ? Map.of() : before;
+        }
+
+        /**
+         * Adds a cluster; call in the order of their names.
+         *
+         * @param login of the workload's user; null if none is needed
+         * @param more entries, such as those by which nodes are verified and the workload proves who it is
+         */
+        public void add(ClusterFacts cluster, Login login, Map<String, String> more) {
+            Map<String, String> entries = new TreeMap<>();
+            entries.put("type", "redis");
+            entries.put("provider", "redtier");
+            entries.put("host", cluster.primaryHost());
+            entries.put("port", Integer.toString(cluster.primaryPort()));
+            entries.put("uri", uri(cluster, login));
+            entries.put("mode", cluster.mode().name());
+            if (cluster.tls()) {
+                entries.put("tls", "true");
+            }
+            entries.putAll(more);
+            if (login != null) {
+                if (login.user() != null) {
+                    entries.put("username", login.user());
+                }
+                entries.put("password", login.password());
+                // Sentinels that something else runs have logins of their own.
+                if (cluster.mode() == ClusterEntry.Mode.Sentinel && cluster.id().kind() == ClusterKind.RedisCluster) {
+                    entries.put("sentinel-username", login.user());
+                    entries.put("sentinel-password", login.password());
+                }
+            }
+            Map<String, String> encoded = new TreeMap<>();
+            entries.forEach((name, value) -> encoded.put(name, encode(value)));
+            put(cluster.id().bindingPath(), encoded);
+        }
+
+        /** Keeps what the Secret has for a cluster whose connection isn't known at present. */
+        public void keep(String bindingPath) {
+            Map<String, String> kept = new TreeMap<>();
+            before.forEach((name, value) -> {
+                if (name.startsWith(bindingPath)) {
+                    kept.put(name.substring(bindingPath.length()), value);
+                }
+            });
+            put(bindingPath, kept);
+        }
+
+        /** Adds the key with which the operator signs documents. */
+        void addSigningKey(String key) {
+            data.put(DocumentSignature.KEY_ENTRY, encode(key));
+        }
+
+        /** The entries, in Base64. */
+        public Map<String, String> data() {
+            return data;
+        }
+
+        private void put(String bindingPath, Map<String, String> entries) {
+            entries.forEach((name, value) -> data.put(bindingPath + name, value));
+            if (first) {
+                data.putAll(entries);
+                first = false;
+            }
+        }
+
+        private static String encode(String value) {
+            return Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** A login that is given may have any characters. */
+        private static String escaped(String text) {
+            return text == null
+                    ? ""
+                    : URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        }
+
+        private static String uri(ClusterFacts cluster, Login login) {
+            String user = login == null ? "" : escaped(login.user()) + ":" + escaped(login.password()) + "@";
+            return (cluster.tls() ? "rediss://" : "redis://") + user + cluster.primaryHost() + ":"
+                    + cluster.primaryPort();
+        }
+    }
+}

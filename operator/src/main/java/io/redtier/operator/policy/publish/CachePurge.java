@@ -1,0 +1,148 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.policy.EmptiedStatus;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.redis.RedisDocuments;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.EmptyRequest;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.operator.policy.status.PolicyStatuses;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.document.CacheEntry;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Empties caches when a person asks for it, in the library's way: values of an earlier generation count as absent, in
+ * every process that uses the cache. Only what is in force is touched: a refused policy may name keys of others.
+ * Thread-safe.
+ */
+@ApplicationScoped
+public class CachePurge {
+
+    /** There as long as a request can't be fulfilled. */
+    public static final String NOT_EMPTIED = "CachesNotEmptied";
+
+    public static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** Of values from before a suspension, of which the document does not say how long they live. */
+    private static final Duration LONGEST_TTL = Duration.ofDays(30);
+
+    private final ClusterEndpoints endpoints;
+    private final RedisDocuments redis;
+    private final Clock clock;
+
+    public CachePurge(PolicyWatch watch, KubernetesClient client, RedisDocuments redis, Clock clock) {
+        this.endpoints = new ClusterEndpoints(watch, client);
+        this.redis = redis;
+        this.clock = clock;
+    }
+
+    /**
+     * What came of the request that a policy has.
+     *
+     * @param emptied for the status: what was done last; null if there was never anything
+     * @param isNew whether that was now
+     * @param trouble what keeps it from being done
+     * @param again when to try again
+     */
+    public record Outcome(
+            EmptiedStatus emptied, boolean isNew, Optional<StatusCondition> trouble, Optional<Duration> again) {}
+
+    /** Does what the annotation asks for, unless the status says that it was done. */
+    public Outcome emptyIfRequested(Policy policy, Collection<PublishResult> targets, PolicyStatus before) {
+        EmptiedStatus last = before == null ? null : before.getEmptied();
+        EmptyRequest request = policy.emptyRequest();
+        if (request.equals(EmptyRequest.NONE) || last != null && request.value().equals(last.getRequest())) {
+            return new Outcome(last, false, Optional.empty(), Optional.empty());
+        }
+        Map<String, CacheEntry> caches = inForce(policy, targets);
+        if (caches.isEmpty()) {
+            return trouble(last, "NotAccepted", "no cache of this policy is in force; the condition Accepted says why");
+        }
+        Optional<Set<String>> named = request.of(caches.keySet());
+        if (named.isEmpty()) {
+            String first = caches.keySet().iterator().next();
+            return trouble(
+                    last,
+                    "UnknownCache",
+                    "the annotation " + EmptyRequest.ANNOTATION
+                            + " names no cache of this policy. Write a time for all," + " or for one: "
+                            + EmptyRequest.ANNOTATION + "=" + first + "/$(date +%s)");
+        }
+        caches.keySet().retainAll(named.get());
+        Map<String, String> problems = empty(caches);
+        if (!problems.isEmpty()) {
+            Outcome failed = trouble(
+                    last,
+                    PolicyStatuses.CLUSTER_NOT_READY,
+                    problems.entrySet().stream()
+                                    .map(problem -> problem.getKey() + ": " + problem.getValue())
+                                    .collect(Collectors.joining("; "))
+                            + ". It is tried again by itself");
+            return new Outcome(last, false, failed.trouble(), Optional.of(RETRY));
+        }
+        EmptiedStatus emptied = new EmptiedStatus();
+        emptied.setRequest(request.value());
+        emptied.setTime(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
+        emptied.setCaches(List.copyOf(caches.keySet()));
+        return new Outcome(emptied, true, Optional.empty(), Optional.empty());
+    }
+
+    private static Outcome trouble(EmptiedStatus last, String reason, String message) {
+        return new Outcome(
+                last, false, Optional.of(StatusCondition.isTrue(NOT_EMPTIED, reason, message)), Optional.empty());
+    }
+
+    /** {@return the caches of a policy that some workload has now, by name} */
+    static Map<String, CacheEntry> inForce(Policy policy, Collection<PublishResult> targets) {
+        Map<String, CacheEntry> caches = new TreeMap<>();
+        targets.stream()
+                .filter(target -> Optional.ofNullable(target.decisions().get(policy.id()))
+                        .filter(decision -> decision.inForce() != InForce.NOTHING)
+                        .isPresent())
+                .flatMap(target -> target.document().stream())
+                .forEach(document ->
+                        caches.putAll(PolicyPart.of(policy.id(), document).caches()));
+        return caches;
+    }
+
+    /** {@return why some are not empty, by cache} */
+    Map<String, String> empty(Map<String, CacheEntry> caches) {
+        Set<ClusterId> clusters = caches.values().stream()
+                .map(cache -> ClusterId.parse(cache.cluster()))
+                .collect(Collectors.toSet());
+        ClusterEndpoints.Known known = endpoints.find(clusters);
+        Map<String, String> problems = new TreeMap<>();
+        caches.forEach((name, cache) -> {
+            ClusterId cluster = ClusterId.parse(cache.cluster());
+            ClusterEndpoint endpoint = known.endpoints().get(cluster);
+            if (endpoint == null) {
+                problems.put(name, cluster.described() + ": " + known.problems().get(cluster));
+                return;
+            }
+            try {
+                redis.startGeneration(endpoint, cache.keyPrefix(), name, cache.suspended() ? LONGEST_TTL : cache.ttl());
+            } catch (JedisException e) {
+                problems.put(name, cluster.described() + ": " + e.getMessage());
+            }
+        });
+        return problems;
+    }
+}

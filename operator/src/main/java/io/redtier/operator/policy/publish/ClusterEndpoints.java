@@ -1,0 +1,170 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.rediscluster.AuthSpec;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.SecretKeyRef;
+import io.redtier.operator.PasswordEntry;
+import io.redtier.operator.acl.PasswordConsent;
+import io.redtier.operator.connection.LiveNodes;
+import io.redtier.operator.connection.LiveNodes.Identity;
+import io.redtier.operator.connection.Transport;
+import io.redtier.operator.policy.model.ClusterConnection;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.rules.ClusterFacts;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Finds the endpoints of RedisClusters and ExternalRedises, or why there are none. Thread-safe. */
+public final class ClusterEndpoints {
+
+    private final PolicyWatch watch;
+    private final KubernetesClient client;
+    private final LiveNodes live;
+
+    public ClusterEndpoints(PolicyWatch watch, KubernetesClient client) {
+        this.watch = watch;
+        this.client = client;
+        this.live = new LiveNodes(client);
+    }
+
+    /**
+     * What is known of the connections to some clusters.
+     *
+     * @param endpoints to the primaries, of those that have one
+     * @param passwords of those that exist and whose password is known; an empty one means that none is needed
+     * @param shared the login of those that have one for all workloads
+     * @param entries of a binding besides address and login, such as certificates by which nodes are verified and clients
+     *     prove who they are
+     * @param problems of all others: why they can't be reached
+     * @param doubtful those that say of themselves that they are not ready, although there may be a route
+     */
+    public record Known(
+            Map<ClusterId, ClusterEndpoint> endpoints,
+            Map<ClusterId, Optional<String>> passwords,
+            Map<ClusterId, WorkloadUsers.Login> shared,
+            Map<ClusterId, Map<String, String>> entries,
+            Map<ClusterId, String> problems,
+            Set<ClusterId> doubtful) {}
+
+    /** Looks up the connections to {@code clusters}. */
+    public Known find(Iterable<ClusterId> clusters) {
+        return find(clusters, any -> true);
+    }
+
+    /** The same, where those count as missing that {@code exists} does not know. */
+    Known find(Iterable<ClusterId> clusters, Predicate<ClusterId> exists) {
+        Known known = new Known(
+                new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+        for (ClusterId id : clusters) {
+            HasMetadata cluster = watch.cluster(id)
+                    .filter(found -> exists.test(id))
+                    .map(ClusterObject::object)
+                    .orElse(null);
+            if (cluster == null) {
+                known.problems().put(id, "it does not exist");
+            } else if (cluster instanceof ExternalRedis external) {
+                ExternalEndpoints.find(external, watch.access(external), known);
+            } else {
+                find((RedisCluster) cluster, known);
+            }
+        }
+        return known;
+    }
+
+    private ClusterConnection current(ClusterConnection connection, String uid) {
+        Set<String> named = connection.nodes();
+        Identity cluster =
+                new Identity(connection.id().namespace(), connection.id().name(), uid);
+        return named.isEmpty() ? connection : connection.keepOnly(live.addresses(cluster, named));
+    }
+
+    private void find(RedisCluster cluster, Known known) {
+        ClusterConnection connection =
+                current(ClusterConnection.of(cluster), cluster.getMetadata().getUid());
+        if (connection.notReady() != null) {
+            known.doubtful().add(connection.id());
+        }
+        Optional<String> password = Optional.empty();
+        if (connection.passwordSecret() != null) {
+            password = password(cluster, connection);
+            if (password.isEmpty()) {
+                known.problems()
+                        .put(
+                                connection.id(),
+                                "the Secret " + connection.id().namespace() + "/" + connection.passwordSecret()
+                                        + " has no entry " + connection.passwordKey()
+                                        + " with its password, or does not allow its use; create it, or correct"
+                                        + " spec.auth of the RedisCluster, whose conditions say more");
+                return;
+            }
+        }
+        known.passwords().put(connection.id(), password);
+        Map<String, String> certificates = certificates(connection.id());
+        if (!certificates.isEmpty()) {
+            known.entries().put(connection.id(), certificates);
+        }
+        boolean tls = ClusterFacts.speaksTls(cluster);
+        if (tls && certificates.isEmpty()) {
+            known.problems().put(connection.id(), "its certificates are not there yet");
+        } else if (connection.primaries().isEmpty()) {
+            known.problems()
+                    .put(connection.id(), connection.notReady() == null ? "it has no primary" : connection.notReady());
+        } else {
+            known.endpoints()
+                    .put(
+                            connection.id(),
+                            new ClusterEndpoint(
+                                    connection.primaries(),
+                                    connection.replicas(),
+                                    password.orElse(null),
+                                    tls
+                                            ? Transport.tls(
+                                                    certificates.get("ca.crt"),
+                                                    ClusterFacts.of(cluster).primaryHost(),
+                                                    certificates.getOrDefault("tls.crt", "")
+                                                            + certificates.getOrDefault("tls.key", ""))
+                                            : Transport.PLAIN));
+        }
+    }
+
+    /** The binding of the RedisCluster has them, whoever has made them. */
+    private Map<String, String> certificates(ClusterId id) {
+        Secret binding = watch.secrets().get(id.namespace(), ClusterConnection.bindingSecret(id.name()));
+        Map<String, String> entries = new TreeMap<>();
+        for (String name : List.of("ca.crt", "tls.crt", "tls.key")) {
+            PasswordEntry.read(binding, name).ifPresent(value -> entries.put(name, value));
+        }
+        return entries;
+    }
+
+    private Optional<String> password(RedisCluster cluster, ClusterConnection connection) {
+        String namespace = connection.id().namespace();
+        SecretKeyRef given = Optional.ofNullable(cluster.getSpec().getAuth())
+                .map(AuthSpec::getPasswordSecretRef)
+                .orElse(null);
+        Secret own = watch.secrets().get(namespace, connection.passwordSecret());
+        // A Secret of the user's own is not watched; the regular look at Redis reads it anew.
+        Secret secret = own != null
+                ? own
+                : client.secrets()
+                        .inNamespace(namespace)
+                        .withName(connection.passwordSecret())
+                        .get();
+        // Whoever writes the RedisCluster says where the operator logs in with it.
+        return given == null || secret != null && PasswordConsent.isGiven(cluster, given, secret)
+                ? PasswordEntry.read(secret, connection.passwordKey())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,184 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.model.Generations;
+import io.redtier.operator.policy.model.Generations.Published;
+import io.redtier.operator.policy.model.PolicySettings;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyPermissions;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.Resolution;
+import io.redtier.operator.policy.rules.WorkloadInputs;
+import io.redtier.operator.policy.status.PolicyReporter;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Writes the document of a workload and what its instances need for it, in an order that is safe for them, or withdraws it.
+ * Thread-safe, if the caller has the workload's lock.
+ */
+final class DocumentWriter {
+
+    /** How long an empty document stays in Redis: an instance that can't hear of it for longer must be restarted. */
+    private static final Duration FAREWELL = Duration.ofHours(24);
+
+    private final PolicyWatch watch;
+    private final ClusterEndpoints endpoints;
+    private final Bindings bindings;
+    private final DocumentConfigMaps configMaps;
+    private final PolicyReporter reporter;
+    private final SuspendedCaches suspended;
+    private final PolicySettings settings;
+    private final Clock clock;
+
+    DocumentWriter(
+            PolicyWatch watch,
+            KubernetesClient client,
+            PolicyReporter reporter,
+            SuspendedCaches suspended,
+            PolicySettings settings,
+            Clock clock) {
+        this.watch = watch;
+        this.endpoints = new ClusterEndpoints(watch, client);
+        this.bindings = new Bindings(watch);
+        this.configMaps = new DocumentConfigMaps(watch);
+        this.reporter = reporter;
+        this.suspended = suspended;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** Publishes the document that {@code resolution} has. */
+    PublishResult publish(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
+        long started = System.nanoTime();
+        Map<ClusterId, String> stillSuspended = new TreeMap<>();
+        PolicyDocument content =
+                suspended.emptyOnChange(state.document(), resolution.document().orElseThrow(), stillSuspended);
+        Set<ClusterId> named = PublishedDocuments.clusters(content);
+        // One that has appeared since then may be in the document without a right to it.
+        ClusterEndpoints.Known known = endpoints.find(named, inputs.clusters()::containsKey);
+        Map<ClusterId, String> problems = new TreeMap<>(known.problems());
+
+        PolicyDocument document = number(content, state, known, problems);
+        String json = Generations.json(document);
+
+        List<Policy> owners = resolution.inForce(inputs.policies());
+        // The Secret first: a pod that starts between the two would have a document and no way to Redis until its
+        // kubelet refreshes the volumes.
+        Map<ClusterId, AclUser> users =
+                bindings.apply(document, known, owners, state.users(), state.signer(), KeyPermissions.of(content));
+        // Nobody may hear of a key before every node lets it in: not from Redis, nor from a mounted ConfigMap.
+        state.documents().allow(known.endpoints(), users, problems);
+        boolean changed = configMaps.apply(document, owners);
+        state.documents().write(known.endpoints(), document, state.signer().sign(json), problems);
+        state.documents().invalidate(known.doubtful());
+        Set<ClusterId> left = new TreeSet<>(state.clusters());
+        left.removeAll(named);
+        Map<ClusterId, String> unremoved = remove(left, state);
+        state.users().release(state.document(), document, document.generation(), inputs);
+        state.unchanged().published(resolution.decisions().keySet(), state.document(), document);
+        state.set(document, json, named, unremoved.keySet());
+        state.unproven().removeAll(inputs.clusters().keySet());
+        if (changed) {
+            reporter.published(
+                    document,
+                    owners,
+                    inputs.published(),
+                    named,
+                    problems,
+                    Duration.ofNanos(System.nanoTime() - started));
+        }
+        Duration again = again(known.endpoints(), problems, state);
+        stillSuspended.forEach(problems::putIfAbsent);
+        return new PublishResult(
+                inputs.workload(),
+                resolution.decisions(),
+                Optional.of(document),
+                problems,
+                Optional.of(
+                        stillSuspended.isEmpty() || again.compareTo(CachePurge.RETRY) < 0 ? again : CachePurge.RETRY));
+    }
+
+    private PolicyDocument number(
+            PolicyDocument content,
+            PublishedState state,
+            ClusterEndpoints.Known known,
+            Map<ClusterId, String> problems) {
+        List<Published> candidates = new ArrayList<>(
+                state.documents().refresh(known.endpoints(), problems).values());
+        state.published().ifPresent(candidates::add);
+        configMaps.published(content.workload()).ifPresent(candidates::add);
+        return Generations.number(content, candidates, clock.instant());
+    }
+
+    /** The ConfigMap goes last: as long as it is there, a restarted operator knows what is left to remove. */
+    PublishResult withdraw(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
+        Workload workload = inputs.workload();
+        Map<ClusterId, String> problems = state.document() == null ? Map.of() : empty(state);
+        state.users().release(state.document(), null, state.generation(), inputs);
+        bindings.withdraw(workload, state.users(), state.signer());
+        if (problems.isEmpty()) {
+            configMaps.delete(workload);
+            state.clear();
+        }
+        Optional<Duration> again = problems.isEmpty() ? Optional.empty() : Optional.of(settings.retryMax());
+        return new PublishResult(workload, resolution.decisions(), Optional.empty(), problems, again);
+    }
+
+    /**
+     * Replaces the document in Redis by one without any policy. Its instances ignore a key or a file that is gone, since
+     * that may be an accident. It names the clusters on which they are to hear of the next policy.
+     */
+    private Map<ClusterId, String> empty(PublishedState state) {
+        Map<String, ClusterEntry> clusters = new TreeMap<>(state.document().clusters());
+        clusters.keySet().removeIf(name -> watch.cluster(ClusterId.parse(name)).isEmpty());
+        PolicyDocument content = PolicyDocument.of(state.document().workload(), clusters, Map.of(), Map.of(), Map.of());
+        ClusterEndpoints.Known known = endpoints.find(existing(state.clusters()));
+        Map<ClusterId, String> problems = new TreeMap<>(known.problems());
+        PolicyDocument document = number(content, state, known, problems);
+        String json = Generations.json(document);
+        state.documents()
+                .writeFor(FAREWELL, known.endpoints(), document, state.signer().sign(json), problems);
+        state.set(document, json, problems.keySet(), Set.of());
+        return problems;
+    }
+
+    private Set<ClusterId> existing(Set<ClusterId> clusters) {
+        Set<ClusterId> existing = new TreeSet<>(clusters);
+        existing.removeIf(cluster -> watch.cluster(cluster).isEmpty());
+        return existing;
+    }
+
+    private Map<ClusterId, String> remove(Set<ClusterId> clusters, PublishedState state) {
+        Map<ClusterId, String> problems = new TreeMap<>();
+        Set<ClusterId> existing = existing(clusters);
+        if (!existing.isEmpty()) {
+            ClusterEndpoints.Known known = endpoints.find(existing);
+            problems.putAll(known.problems());
+            known.endpoints().forEach((cluster, endpoint) -> state.documents().remove(cluster, endpoint, problems));
+        }
+        return problems;
+    }
+
+    private Duration again(
+            Map<ClusterId, ClusterEndpoint> reachable, Map<ClusterId, String> problems, PublishedState state) {
+        Duration verify = settings.verifyEvery();
+        Optional<Duration> pause = state.documents().pause(reachable, problems.keySet());
+        return pause.filter(wait -> wait.compareTo(verify) < 0).orElse(verify);
+    }
+}

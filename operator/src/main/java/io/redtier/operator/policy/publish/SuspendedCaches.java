@@ -1,0 +1,105 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.status.PolicyStatuses;
+import io.redtier.operator.policy.status.PolicyWarnings;
+import io.redtier.operator.status.Conditions;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Empties caches whose policy is suspended or resumed: before the document says so, so that nothing from before is
+ * served, and once more when all instances run it, for what others have stored until then. Thread-safe.
+ */
+@ApplicationScoped
+public class SuspendedCaches {
+
+    private static final String RESUMING = "Resuming";
+
+    private final CachePurge emptying;
+
+    public SuspendedCaches(CachePurge emptying) {
+        this.emptying = emptying;
+    }
+
+    /**
+     * Empties what is suspended or resumed by a document that is about to be published.
+     *
+     * @param before the document published last; may be null
+     * @param problems takes why a cache could not be emptied, by its RedisCluster
+     * @return what to publish: a cache that could not be emptied stays suspended
+     */
+    PolicyDocument emptyOnChange(PolicyDocument before, PolicyDocument content, Map<ClusterId, String> problems) {
+        if (before == null) {
+            return content;
+        }
+        Map<String, CacheEntry> switched = new TreeMap<>(content.caches());
+        switched.entrySet().removeIf(cache -> {
+            CacheEntry earlier = before.caches().get(cache.getKey());
+            return earlier == null || earlier.suspended() == cache.getValue().suspended();
+        });
+        Map<String, String> failed = switched.isEmpty() ? Map.of() : emptying.empty(switched);
+        if (failed.isEmpty()) {
+            return content;
+        }
+        Map<String, CacheEntry> caches = new TreeMap<>(content.caches());
+        failed.forEach((name, problem) -> {
+            if (!caches.get(name).suspended()) {
+                problems.put(
+                        ClusterId.parse(caches.get(name).cluster()), "cache " + name + " stays suspended: " + problem);
+                caches.put(name, before.caches().get(name));
+            }
+        });
+        return PolicyDocument.of(content.workload(), content.clusters(), caches, content.locks(), content.limits())
+                .withQueues(content.queues());
+    }
+
+    /** {@return what the status says from {@code suspend: false} on until all instances run that} */
+    public static Optional<StatusCondition> resuming(Policy policy, PolicyStatus before, PolicyStatus after) {
+        return policy.id().kind() == PolicyKind.CACHE && !policy.suspended() && isSuspended(before) && !isSettled(after)
+                ? Optional.of(StatusCondition.isFalse(
+                        PolicyWarnings.SUSPENDED,
+                        RESUMING,
+                        "the caches start empty, and are emptied once more when all instances use them"))
+                : Optional.empty();
+    }
+
+    /**
+     * {@return whether nothing is left to do: instances that all run the policy as it is now find nothing from before}
+     */
+    public boolean settle(Policy policy, Collection<PublishResult> targets, PolicyStatus before, PolicyStatus after) {
+        boolean concerned = policy.id().kind() == PolicyKind.CACHE && (policy.suspended() || isSuspended(before));
+        boolean known = isSettled(before) && Objects.equals(before.getObservedGeneration(), policy.generation());
+        return !concerned
+                || known
+                || !isSettled(after)
+                || emptying.empty(CachePurge.inForce(policy, targets)).isEmpty();
+    }
+
+    private static boolean isSuspended(PolicyStatus status) {
+        return status != null
+                && Conditions.find(status.getConditions(), PolicyWarnings.SUSPENDED)
+                        .isPresent();
+    }
+
+    /** Whether nobody is known who does something else: all instances run the policy as it is, or there are none. */
+    private static boolean isSettled(PolicyStatus status) {
+        return status != null
+                && Conditions.find(status.getConditions(), PolicyStatuses.ENFORCED)
+                        .map(Condition::getStatus)
+                        .filter(enforced -> !enforced.equals("False"))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,180 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.operator.policy.model.PolicySettings;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.redis.DocumentSigner;
+import io.redtier.operator.policy.redis.EndpointBackoff;
+import io.redtier.operator.policy.redis.RedisDocumentSync;
+import io.redtier.operator.policy.redis.RedisDocuments;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.Resolution;
+import io.redtier.operator.policy.rules.WorkloadInputs;
+import io.redtier.operator.policy.status.PolicyReporter;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.operator.policy.watch.RecentResults;
+import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
+import io.redtier.operator.status.ServerRefusal;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.Workload;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Publishes the policies of a workload: its ConfigMap, its binding Secret and its keys in Redis. Leaves alone what is
+ * up to date. Thread-safe: one workload is published by one thread at a time.
+ */
+@ApplicationScoped
+public class WorkloadPublisher {
+
+    private static final int LOCKS = 64;
+
+    private final PolicyWatch watch;
+    private final RedisDocuments redis;
+    private final DocumentWriter writer;
+    private final Bindings bindings;
+    private final DocumentConfigMaps configMaps;
+    private final EndpointBackoff backoff;
+    private final PolicySettings settings;
+    private final Clock clock;
+    private final Map<Workload, PublishedState> states = new ConcurrentHashMap<>();
+    private final Object[] locks = new Object[LOCKS];
+
+    public WorkloadPublisher(
+            PolicyWatch watch,
+            KubernetesClient client,
+            RedisDocuments redis,
+            PolicyReporter reporter,
+            SuspendedCaches suspended,
+            PolicySettings settings,
+            Clock clock) {
+        this.watch = watch;
+        this.redis = redis;
+        this.writer = new DocumentWriter(watch, client, reporter, suspended, settings, clock);
+        this.bindings = new Bindings(watch);
+        this.configMaps = new DocumentConfigMaps(watch);
+        this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.retryMax());
+        this.settings = settings;
+        this.clock = clock;
+        for (int i = 0; i < LOCKS; i++) {
+            locks[i] = new Object();
+        }
+    }
+
+    /**
+     * Publishes, or withdraws what was published when nothing is to be in force any more.
+     *
+     * @throws KubernetesClientException if a write fails in a way that may pass by itself
+     */
+    public PublishResult publish(Workload workload) {
+        synchronized (lock(workload)) {
+            try (RecentResults.Attempt attempt = watch.recentResults().begin(workload)) {
+                PublishedState state = states.computeIfAbsent(workload, this::recall);
+                WorkloadInputs inputs = new WorkloadInputsReader(watch)
+                        .read(workload, state.document())
+                        .withoutPublished(state.unproven());
+                PublishResult result =
+                        decide(inputs, state).unchanged(state.unchanged().generations());
+                attempt.share(inputs.policies(), result, clock.instant());
+                return result;
+            }
+        }
+    }
+
+    /** As {@link #publish(Workload)}, unless that has just been done for another of the workload's policies. */
+    public PublishResult publishFor(Policy policy, Workload workload) {
+        synchronized (lock(workload)) {
+            return watch.recentResults().find(workload, policy, clock.instant()).orElseGet(() -> publish(workload));
+        }
+    }
+
+    private PublishResult decide(WorkloadInputs inputs, PublishedState state) {
+        Workload workload = inputs.workload();
+        Resolution resolution = watch.keyOwnership().decide(inputs);
+        PublishResult result;
+        try {
+            result = resolution.document().isPresent()
+                    ? writer.publish(inputs, resolution, state)
+                    : writer.withdraw(inputs, resolution, state);
+        } catch (KubernetesClientException e) {
+            if (!ServerRefusal.is(e)) {
+                throw e;
+            }
+            return PublishResult.refused(
+                    workload, resolution.decisions(), state.document(), ServerRefusal.advice(e), settings.retryMax());
+        }
+        if (result.document().isPresent()) {
+            watch.inForce(workload, result.document());
+        } else if (result.problems().isEmpty()) {
+            forget(workload);
+        }
+        return result;
+    }
+
+    /** Takes note of what is published for a workload before that can go. */
+    public void remember(Workload workload) {
+        synchronized (lock(workload)) {
+            states.computeIfAbsent(workload, this::recall);
+        }
+    }
+
+    /** Deletes the ConfigMap of a workload without policies, whatever is left in Redis. */
+    public void abandon(Workload workload) {
+        synchronized (lock(workload)) {
+            PublishedState state = states.computeIfAbsent(workload, this::recall);
+            WorkloadInputs inputs = new WorkloadInputsReader(watch).read(workload, state.document());
+            state.users().release(state.document(), null, state.generation() + 1, inputs);
+            bindings.withdraw(workload, state.users(), state.signer());
+            configMaps.delete(workload);
+            forget(workload);
+            watch.recentResults().forget(workload);
+        }
+    }
+
+    private void forget(Workload workload) {
+        states.remove(workload);
+        watch.inForce(workload, Optional.empty());
+    }
+
+    /** Takes the user of a workload away from a RedisCluster, unless it is needed again. */
+    public void removeUser(OrphanedUser user) {
+        synchronized (lock(user.workload())) {
+            state(user.workload()).users().removeIfLeaving(user.cluster());
+        }
+    }
+
+    /** Takes out of the binding of a workload without policies what users log in with that are gone. */
+    public void trimBinding(Workload workload) {
+        synchronized (lock(workload)) {
+            PublishedState state = state(workload);
+            if (state.document() == null) {
+                bindings.withdraw(workload, state.users(), state.signer());
+            }
+        }
+    }
+
+    private PublishedState state(Workload workload) {
+        PublishedState known = states.get(workload);
+        return known == null ? recall(workload) : known;
+    }
+
+    private PublishedState recall(Workload workload) {
+        RedisDocumentSync mirror =
+                new RedisDocumentSync(KeySchema.policyKey(workload), redis, backoff, clock, settings.verifyEvery());
+        PublishedState state = new PublishedState(
+                mirror,
+                new WorkloadUsers(workload, watch, clock, settings.moveGrace()),
+                new DocumentSigner(workload, bindings.secret(workload)));
+        PublishedDocuments.load(workload, watch).ifPresent(state::recall);
+        return state;
+    }
+
+    private Object lock(Workload workload) {
+        return locks[Math.floorMod(workload.hashCode(), LOCKS)];
+    }
+}

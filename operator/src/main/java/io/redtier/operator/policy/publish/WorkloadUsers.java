@@ -1,0 +1,228 @@
+package io.redtier.operator.policy.publish;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.operator.PasswordEntry;
+import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.acl.RandomPassword;
+import io.redtier.operator.acl.UserRemoval;
+import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.policy.model.ClusterConnection.PasswordChange;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.model.PublishedObjects;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.WorkloadInputs;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The users of one workload, one on each RedisCluster that its document names and that asks for a password. Not
+ * thread-safe: its workload's lock guards it.
+ */
+public final class WorkloadUsers {
+
+    /** Annotation: when the password was replaced last. */
+    private static final String ROTATED = "redtier.io/password-rotated-at";
+
+    private final Workload workload;
+    private final PolicyWatch watch;
+    private final Clock clock;
+    private final Duration grace;
+    private final Map<ClusterId, String> passwords = new HashMap<>();
+    private final Map<ClusterId, Rotation> rotations = new HashMap<>();
+    private final Map<ClusterId, Map<String, Instant>> lastNeeded = new HashMap<>();
+    private final Set<ClusterId> present;
+
+    /** @param grace how long rights outlive the document that needed them, for instances that have it still */
+    WorkloadUsers(Workload workload, PolicyWatch watch, Clock clock, Duration grace) {
+        this.workload = workload;
+        this.watch = watch;
+        this.clock = clock;
+        this.grace = grace;
+        this.present = new TreeSet<>(watch.userSecrets().clusters(workload));
+    }
+
+    /** The last change of the password: when it was, and the hash of the one before; both null if there was none. */
+    private record Rotation(String at, String previous) {}
+
+    /** Name and password to log in with. */
+    public record Login(String user, String password) {
+
+        @Override
+        public String toString() {
+            return "Login[" + user + "]"; // never the password
+        }
+    }
+
+    /**
+     * How the workload logs in to a cluster: as it did before, by what its binding Secret (may be null) says, unless the
+     * RedisCluster has replaced its passwords since.
+     */
+    Login login(ClusterObject of, ClusterId cluster, Secret binding) {
+        String name = of.userName(workload);
+        String password =
+                passwords.computeIfAbsent(cluster, id -> PasswordEntry.read(binding, id.bindingPath() + "username")
+                        .filter(name::equals)
+                        .flatMap(user -> PasswordEntry.read(binding, id.bindingPath() + "password"))
+                        .orElseGet(RandomPassword::next));
+        PasswordChange change = of.connection().passwordRotation();
+        Rotation last = rotations.computeIfAbsent(cluster, id -> secret(id)
+                .map(secret -> new Rotation(
+                        secret.getMetadata().getAnnotations().get(ROTATED),
+                        UserSecret.read(secret).flatMap(AclUser::secondPassword).orElse(null)))
+                // A new user has a new password.
+                .orElse(new Rotation(change == null ? null : change.at().toString(), null)));
+        if (change != null && !change.at().toString().equals(last.at())) {
+            rotations.put(cluster, new Rotation(change.at().toString(), AclUser.hash(password)));
+            password = RandomPassword.next();
+            passwords.put(cluster, password);
+        }
+        return new Login(name, password);
+    }
+
+    /**
+     * Tells a RedisCluster of the user.
+     *
+     * @param prefixes of the keys that it needs now
+     */
+    AclUser define(ClusterObject cluster, ClusterId id, Login login, SortedSet<String> prefixes) {
+        AclUser user = AclUser.withPassword(
+                        login.user(), login.password(), WorkloadUser.rules(workload, withThoseOfBefore(id, prefixes)))
+                .accepting(previousPassword(cluster, id));
+        Secret desired = UserSecret.of(cluster.object(), workload, user);
+        Optional.ofNullable(rotations.get(id))
+                .map(Rotation::at)
+                .ifPresent(at -> desired.getMetadata().getAnnotations().put(ROTATED, at));
+        Secret actual = secret(id).orElse(null);
+        if (!PublishedObjects.isAsDesired(desired, actual)
+                || UserSecret.leave(actual).isPresent()) {
+            watch.secrets().apply(desired);
+        }
+        present.add(id);
+        return user;
+    }
+
+    /** Hash of the one that instances may still have; null if none has. */
+    private String previousPassword(ClusterObject cluster, ClusterId id) {
+        PasswordChange change = cluster.connection().passwordRotation();
+        return change != null && change.at().plus(change.overlap()).isAfter(clock.instant())
+                ? Optional.ofNullable(rotations.get(id)).map(Rotation::previous).orElse(null)
+                : null;
+    }
+
+    /**
+     * Lets users go that no document needs from a generation on: where the workload is admitted still, when its instances
+     * do without. {@link OrphanedUsers} sees to that; it is noted at the user, so that a restarted operator knows it, too.
+     *
+     * @param before the document before; null if there was none
+     * @param now the document with that generation; null if there is none any more
+     */
+    void release(PolicyDocument before, PolicyDocument now, long generation, WorkloadInputs inputs) {
+        Set<ClusterId> needed = now == null ? Set.of() : PublishedDocuments.clusters(now);
+        Set<String> policies = now == null ? Set.of() : policies(now);
+        present().stream().filter(id -> !needed.contains(id)).forEach(id -> {
+            boolean admitted = watch.cluster(id)
+                    .filter(cluster -> inputs.admits(cluster.facts(), workload.namespace()))
+                    .isPresent();
+            if (admitted) {
+                Set<String> moved = before == null || now == null ? Set.of() : moved(before, id, now);
+                leave(id, new UserRemoval(clock.instant(), generation, moved), policies);
+            } else {
+                remove(id);
+            }
+        });
+    }
+
+    private void leave(ClusterId id, UserRemoval removal, Set<String> policies) {
+        Optional<Secret> secret = secret(id);
+        if (secret.flatMap(UserSecret::leave)
+                .filter(known -> !known.isMoveOfDeleted(policies))
+                .isPresent()) {
+            return;
+        }
+        Optional<AclUser> user = secret.flatMap(UserSecret::read);
+        Optional<ClusterObject> cluster = watch.cluster(id);
+        if (user.isPresent() && cluster.isPresent()) {
+            watch.secrets().apply(UserSecret.of(cluster.get().object(), workload, user.get(), removal));
+        } else {
+            remove(id);
+        }
+    }
+
+    /** The RedisClusters that have the user, also those that it is about to leave. */
+    Set<ClusterId> present() {
+        return Set.copyOf(present);
+    }
+
+    /** Takes the user away from a RedisCluster at once. */
+    void remove(ClusterId cluster) {
+        secret(cluster).ifPresent(watch.secrets()::delete);
+        passwords.remove(cluster);
+        rotations.remove(cluster);
+        lastNeeded.remove(cluster);
+        present.remove(cluster);
+    }
+
+    /** The same, unless it is needed again. */
+    void removeIfLeaving(ClusterId cluster) {
+        if (secret(cluster).flatMap(UserSecret::leave).isPresent()) {
+            remove(cluster);
+        }
+    }
+
+    private SortedSet<String> withThoseOfBefore(ClusterId cluster, SortedSet<String> prefixes) {
+        Map<String, Instant> needed = lastNeeded.computeIfAbsent(cluster, this::ofAnEarlierOperator);
+        Instant now = clock.instant();
+        prefixes.forEach(prefix -> needed.put(prefix, now));
+        needed.values().removeIf(last -> last.plus(grace).isBefore(now));
+        return new TreeSet<>(needed.keySet());
+    }
+
+    /** What it has by its Secret: when that was needed last is not known. */
+    private Map<String, Instant> ofAnEarlierOperator(ClusterId cluster) {
+        Map<String, Instant> needed = new TreeMap<>();
+        secret(cluster).flatMap(UserSecret::read).ifPresent(user -> WorkloadUser.prefixes(user.rules())
+                .forEach(prefix -> needed.put(prefix, clock.instant())));
+        return needed;
+    }
+
+    private Optional<Secret> secret(ClusterId cluster) {
+        return Optional.ofNullable(watch.secrets().get(cluster.namespace(), UserSecret.name(cluster.name(), workload)));
+    }
+
+    /** The CachePolicies that have caches, locks or queues: what is begun there may last longer than a call. */
+    private static Set<String> policies(PolicyDocument document) {
+        return entries(document, (policy, cluster) -> policy).collect(Collectors.toSet());
+    }
+
+    /** Those that had something on a RedisCluster by the document before, and have it elsewhere by the current one. */
+    private static Set<String> moved(PolicyDocument before, ClusterId from, PolicyDocument now) {
+        Set<String> present = policies(now);
+        return entries(before, (policy, cluster) -> cluster.equals(from.text()) ? policy : "")
+                .filter(present::contains)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> entries(PolicyDocument document, BiFunction<String, String, String> entry) {
+        return Stream.of(
+                        document.caches().values().stream().map(cache -> entry.apply(cache.policy(), cache.cluster())),
+                        document.locks().values().stream().map(lock -> entry.apply(lock.policy(), lock.cluster())),
+                        document.queues().values().stream().map(queue -> entry.apply(queue.policy(), queue.cluster())))
+                .flatMap(entries -> entries);
+    }
+}

@@ -1,0 +1,193 @@
+package io.redtier.operator.policy.redis;
+
+import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.acl.ServerCommands;
+import io.redtier.operator.acl.WorkloadCommands;
+import io.redtier.operator.connection.NodeConnector;
+import io.redtier.operator.leaderelection.Fence;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.runtime.document.KeySchema;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisMovedDataException;
+import redis.clients.jedis.params.SetParams;
+
+/**
+ * Reads and writes policy documents in Redis, one short connection per call, or two where a node of mode Cluster leaves the
+ * key to another. Every call takes at most the configured
+ * connect and read time-outs per command and throws {@link redis.clients.jedis.exceptions.JedisException} if it can't do
+ * what it should, also when the node is no primary. Thread-safe.
+ */
+@ApplicationScoped
+public class RedisDocuments {
+
+    private static final int MOST_REDIRECTIONS = 2;
+
+    private static final Logger LOG = Logger.getLogger(RedisDocuments.class);
+    // Whoever else may write there must not be able to fill the operator's memory.
+    private static final String MOST_OF_A_TEXT = Integer.toString(2 << 20);
+    private static final String READ_TEXT = """
+            local type = redis.call('TYPE', KEYS[1]).ok
+            if type == 'none' then return nil end
+            if type ~= 'string' or redis.call('STRLEN', KEYS[1]) > tonumber(ARGV[1]) then return '' end
+            return redis.call('GET', KEYS[1])
+            """;
+    private static final long MOST_OF_A_HASH = 8 << 20;
+    private static final String READ_HASH = """
+            local type = redis.call('TYPE', KEYS[1]).ok
+            if type == 'none' then return {} end
+            if type ~= 'hash' or redis.call('MEMORY', 'USAGE', KEYS[1], 'SAMPLES', 0) > tonumber(ARGV[1]) then return nil end
+            return redis.call('HGETALL', KEYS[1])
+            """;
+
+    /** The library's own script. */
+    private static final String START_GENERATION = resource("/redtier/lua/cache_generation.lua");
+
+    /** The longest that a value may be loaded before it is stored with the generation from before. */
+    private static final Duration LONGEST_LOAD = Duration.ofDays(1);
+
+    private final NodeConnector connector;
+
+    @Inject
+    public RedisDocuments(NodeConnector connector) {
+        this.connector = connector;
+    }
+
+    public RedisDocuments(OperatorConfig config) {
+        this(new NodeConnector(config, Fence.open()));
+    }
+
+    /**
+     * What is under a key; an empty text if that is larger than any document (a ConfigMap takes 1 MiB), or no text.
+     *
+     * @param key of the document
+     */
+    Optional<String> read(ClusterEndpoint endpoint, String key) {
+        return at(
+                endpoint,
+                redis -> Optional.ofNullable((String) redis.eval(READ_TEXT, List.of(key), List.of(MOST_OF_A_TEXT))));
+    }
+
+    /**
+     * All fields of a hash that others write. Empty if it takes more than 8 MiB, which would do harm here, or is
+     * something else.
+     */
+    public Optional<Map<String, String>> readHash(ClusterEndpoint endpoint, String key) {
+        return readHash(endpoint, key, MOST_OF_A_HASH);
+    }
+
+    /** @param room for how many bytes there is room, if that is less */
+    public Optional<Map<String, String>> readHash(ClusterEndpoint endpoint, String key, long room) {
+        long most = Math.min(room, MOST_OF_A_HASH);
+        Object answer = at(endpoint, redis -> redis.eval(READ_HASH, List.of(key), List.of(Long.toString(most))));
+        if (!(answer instanceof List<?> parts)) {
+            LOG.warnf("%s on %s is ignored: it is larger than %d bytes, or no hash", key, endpoint.host(), most);
+            return Optional.empty();
+        }
+        Map<String, String> fields = new HashMap<>();
+        for (int i = 0; i < parts.size(); i += 2) {
+            fields.put((String) parts.get(i), (String) parts.get(i + 1));
+        }
+        return Optional.of(fields);
+    }
+
+    /** Writes a document and announces its generation on the channel of the same name. */
+    void write(ClusterEndpoint endpoint, String key, String json, long generation) {
+        write(endpoint, key, json, generation, SetParams.setParams());
+    }
+
+    /**
+     * The same for a document that removes itself.
+     *
+     * @param life how long it stays, at least a second
+     */
+    void writeFor(Duration life, ClusterEndpoint endpoint, String key, String json, long generation) {
+        write(endpoint, key, json, generation, SetParams.setParams().ex(life.toSeconds()));
+    }
+
+    private void write(ClusterEndpoint endpoint, String key, String json, long generation, SetParams how) {
+        // In mode Cluster the nodes tell each other what is published.
+        at(endpoint, redis -> {
+            redis.set(key, json, how);
+            return redis.publish(key, Long.toString(generation));
+        });
+    }
+
+    /** Makes the user of a workload on a node what it is to be, at once and without cutting off who is logged in. */
+    public void define(ClusterEndpoint endpoint, String address, AclUser user) {
+        try (Jedis redis = open(endpoint, node(endpoint, address))) {
+            AclUser there = WorkloadCommands.on(ServerCommands.ofWorkloads(redis), user);
+            redis.aclSetUser(there.name(), there.definition().toArray(String[]::new));
+        }
+    }
+
+    /**
+     * Empties a cache: what it holds counts as absent from now on, and near caches are told.
+     *
+     * @param ttl of its values
+     */
+    public void startGeneration(ClusterEndpoint endpoint, String keyPrefix, String cache, Duration ttl) {
+        List<String> keys =
+                List.of(KeySchema.generationKey(keyPrefix, cache), KeySchema.generationCopyKey(keyPrefix, cache));
+        String life = Long.toString(ttl.multipliedBy(2).plus(LONGEST_LOAD).toMillis());
+        List<String> arguments = List.of(life, KeySchema.nearChannel(keyPrefix), cache + "!", "");
+        at(endpoint, redis -> redis.eval(START_GENERATION, keys, arguments));
+    }
+
+    private static String resource(String name) {
+        try (InputStream in = KeySchema.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Removes a document; nothing happens if there is none. */
+    void remove(ClusterEndpoint endpoint, String key) {
+        at(endpoint, redis -> redis.del(key));
+    }
+
+    private <T> T at(ClusterEndpoint endpoint, Function<Jedis, T> action) {
+        HostAndPort node = node(endpoint, endpoint.host());
+        for (int redirections = 0; ; redirections++) {
+            try (Jedis redis = open(endpoint, node)) {
+                return action.apply(redis);
+            } catch (JedisMovedDataException e) {
+                if (redirections == MOST_REDIRECTIONS) {
+                    throw e;
+                }
+                node = e.getTargetNode();
+                if (!endpoint.hasNode(endpoint.external() ? node.toString() : node.getHost())) {
+                    // It may name anybody, who would be shown the password.
+                    throw new JedisDataException(
+                            endpoint.host() + " leaves " + node + " to answer, which is no node of this "
+                                    + (endpoint.external() ? "ExternalRedis" : "RedisCluster"));
+                }
+            }
+        }
+    }
+
+    private Jedis open(ClusterEndpoint endpoint, HostAndPort node) {
+        return connector.open(node, endpoint.user(), endpoint.password(), endpoint.transport());
+    }
+
+    private static HostAndPort node(ClusterEndpoint endpoint, String address) {
+        return endpoint.external() ? HostAndPort.from(address) : new HostAndPort(address, RedisPorts.REDIS);
+    }
+}

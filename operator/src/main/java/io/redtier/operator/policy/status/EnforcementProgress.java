@@ -1,0 +1,77 @@
+package io.redtier.operator.policy.status;
+
+import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.PolicyDocument;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Progress of enforcement: how many instances run a document, by their reports. Pure.
+ *
+ * @param loaded how many live instances run it and have refused nothing newer
+ * @param total how many are alive, those that say nothing included
+ * @param lagging what the others run or why they don't, for people; the first few by name
+ */
+public record EnforcementProgress(int loaded, int total, List<String> lagging) {
+
+    private static final int NAMED = 5;
+    private static final int ERROR_LENGTH = 300;
+
+    /** The effect of a document. */
+    public static EnforcementProgress of(PolicyDocument document, Instances instances) {
+        return of(document, document.generation(), instances);
+    }
+
+    /**
+     * The effect of what was first said by an earlier document.
+     *
+     * @param since generation of that one
+     */
+    static EnforcementProgress of(PolicyDocument document, long since, Instances instances) {
+        List<InstanceReport> lagging = instances.reports().stream()
+                .filter(report -> !isLoaded(document, since, report))
+                .sorted(Comparator.comparing(InstanceReport::instance))
+                .toList();
+        List<String> words = new ArrayList<>(
+                firstOf(lagging.stream().map(EnforcementProgress::words).toList()));
+        List<String> silent = instances.silent();
+        if (!silent.isEmpty()) {
+            words.add("no word of " + String.join(", ", firstOf(silent))
+                    + " (ready, but without a document yet, cut off from" + " Redis, or without Redtier)");
+        }
+        int reporting = instances.reports().size();
+        return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size(), List.copyOf(words));
+    }
+
+    private static List<String> firstOf(List<String> all) {
+        return all.size() <= NAMED
+                ? all
+                : Stream.concat(all.stream().limit(NAMED), Stream.of((all.size() - NAMED) + " more"))
+                        .toList();
+    }
+
+    /** Whether there are instances and all of them run it. */
+    public boolean isComplete() {
+        return total > 0 && loaded == total;
+    }
+
+    private static boolean isLoaded(PolicyDocument document, long since, InstanceReport report) {
+        return report.error() == null
+                && report.generation() >= since
+                && (report.generation() < document.generation()
+                        || report.revision().equals(document.revision()));
+    }
+
+    private static String words(InstanceReport report) {
+        String runs = report.instance() + " runs "
+                + (report.generation() == 0 ? "nothing" : "generation " + report.generation());
+        return report.error() == null ? runs : runs + ", it refuses a document: " + shortened(report.error());
+    }
+
+    private static String shortened(String error) {
+        return error.length() <= ERROR_LENGTH ? error : error.substring(0, ERROR_LENGTH) + "...";
+    }
+}

@@ -1,0 +1,84 @@
+package io.redtier.operator.policy.status;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.watch.PolicyIndexer;
+import io.redtier.operator.status.Conditions;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Prometheus metric {@code redtier_policy_problem}: 1 for each policy that is not in force or that requests get past. Policies in
+ * order have none, for there may be thousands. Thread-safe.
+ */
+@ApplicationScoped
+public class PolicyProblemMetrics {
+
+    private static final String NAME = "redtier.policy.problem";
+
+    private final MeterRegistry registry;
+    private final Map<Tags, List<Meter>> shown = new HashMap<>();
+
+    public PolicyProblemMetrics(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    /** To be called after each change of a policy or its status, and when it is gone. */
+    public synchronized void changed(HasMetadata object, boolean gone) {
+        Tags policy = Tags.of(
+                "namespace", object.getMetadata().getNamespace(),
+                "kind", object.getKind(),
+                "name", object.getMetadata().getName());
+        List<Meter> before = shown.remove(policy);
+        if (before != null) {
+            before.forEach(registry::remove);
+        }
+        List<Condition> problems = gone ? List.of() : problems(object);
+        if (!problems.isEmpty()) {
+            Tags more = policy.and("rediscluster", clusters(PolicyIndexer.read(object)));
+            shown.put(
+                    policy,
+                    problems.stream()
+                            .map(problem -> (Meter) Gauge.builder(NAME, () -> 1)
+                                    .description("1 for each policy that is not in force, or that requests get past")
+                                    .tags(more.and("type", problem.getType(), "reason", problem.getReason()))
+                                    .register(registry))
+                            .toList());
+        }
+    }
+
+    /** To be called when another operator may act from now on. */
+    public synchronized void clear() {
+        shown.values().forEach(meters -> meters.forEach(registry::remove));
+        shown.clear();
+    }
+
+    private static List<Condition> problems(HasMetadata object) {
+        if (!(object instanceof CustomResource<?, ?> policy) || !(policy.getStatus() instanceof PolicyStatus status)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Conditions.find(status.getConditions(), PolicyStatuses.ENFORCED).stream()
+                                .filter(condition -> !"True".equals(condition.getStatus())),
+                        Conditions.find(status.getConditions(), PolicyStatuses.NOT_INTERCEPTED).stream()
+                                .filter(condition -> "True".equals(condition.getStatus())))
+                .toList();
+    }
+
+    private static String clusters(Policy policy) {
+        return policy.clusters().stream()
+                .map(cluster -> cluster.namespace().equals(policy.id().namespace()) ? cluster.name() : cluster.text())
+                .collect(Collectors.joining(","));
+    }
+}

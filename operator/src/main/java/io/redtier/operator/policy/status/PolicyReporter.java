@@ -1,0 +1,235 @@
+package io.redtier.operator.policy.status;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.crds.policy.EmptiedStatus;
+import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.EmptyRequest;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** Reports what became of policies: Events for each, metrics for all. */
+@ApplicationScoped
+public class PolicyReporter {
+
+    private static final Logger LOG = Logger.getLogger(PolicyReporter.class);
+
+    private final EventRecorder events;
+    private final MeterRegistry metrics;
+    private final PolicyWatch watch;
+
+    public PolicyReporter(EventRecorder events, MeterRegistry metrics, PolicyWatch watch) {
+        this.events = events;
+        this.metrics = metrics;
+        this.watch = watch;
+    }
+
+    /**
+     * A document has a new generation.
+     *
+     * @param policies those with a part in it
+     * @param before the document before; null if there was none
+     * @param clusters those that it names
+     * @param problems why it is not on some of them yet
+     * @param took from the decision to the last write
+     */
+    public void published(
+            PolicyDocument document,
+            Collection<Policy> policies,
+            PolicyDocument before,
+            Set<ClusterId> clusters,
+            Map<ClusterId, String> problems,
+            Duration took) {
+        metrics.counter("redtier.policy.documents.published").increment();
+        metrics.timer("redtier.policy.publish").record(took);
+        String reached = names(clusters, problems, false);
+        String missing = names(clusters, problems, true);
+        String message = "generation " + document.generation() + " (revision " + document.revision() + ") for "
+                + PublishedNames.text(document.workload()) + " is in ConfigMap "
+                + PublishedNames.configMap(document.workload())
+                + (reached.isEmpty() ? "" : " and on " + reached)
+                + (missing.isEmpty() ? "" : "; " + missing + " gets it as soon as it can be reached");
+        concerned(document, policies, before).forEach(policy -> normal(policy.id(), "PolicyPublished", message));
+    }
+
+    /**
+     * Those whose part has changed; all of them if it was something else, such as a document that others had put there.
+     */
+    private static Collection<Policy> concerned(
+            PolicyDocument document, Collection<Policy> policies, PolicyDocument before) {
+        if (before == null) {
+            return policies;
+        }
+        Collection<Policy> changed = policies.stream()
+                .filter(policy -> !PolicyPart.of(policy.id(), document).equals(PolicyPart.of(policy.id(), before)))
+                .toList();
+        return changed.isEmpty() ? policies : changed;
+    }
+
+    /** A policy is not accepted, for a reason that it did not have before. */
+    public void rejected(HasMetadata policy, PolicyId id, String reason, String message) {
+        metrics.counter("redtier.policy.rejections", "kind", id.kind().text(), "reason", reason)
+                .increment();
+        boolean conflict = reason.equals(Reason.CONFLICTED.text());
+        events.warning(
+                policy,
+                conflict ? "PolicyConflict" : "PolicyRejected",
+                conflict ? message : "(" + reason + ") " + message);
+    }
+
+    /** An accepted policy has a weakness. */
+    public void warned(HasMetadata policy, String warning) {
+        events.warning(policy, "UnsafeEviction", warning);
+    }
+
+    /** An accepted policy is not in force everywhere, for a reason that it did not have before. */
+    public void notEnforced(HasMetadata policy, String reason, String message) {
+        events.warning(policy, reason, message);
+    }
+
+    /** An accepted policy does not do all that it says; {@code reason} is the type of the condition that tells it. */
+    public void limited(HasMetadata policy, String reason, String message) {
+        events.warning(policy, reason, message);
+    }
+
+    /** A pod is evicted since it was started without its sidecar. */
+    public void evicted(Workload workload, String pod) {
+        String message = "evicted pod " + pod + " of " + PublishedNames.text(workload)
+                + ", which was started without its sidecar; the next one gets it";
+        List<Policy> policies = watch.policiesOf(workload);
+        policies.forEach(policy -> normal(policy.id(), "PodEvicted", message));
+        if (policies.isEmpty()) {
+            LOG.info(message);
+        }
+    }
+
+    /** Evicting does not help. */
+    public void notInjectedAgain(Workload workload) {
+        String message = "a pod of " + PublishedNames.text(workload)
+                + " that replaced an evicted one has no sidecar either, so no more are evicted for an hour; look for another"
+                + " webhook that removes it, or a firewall before injection.port of the chart";
+        LOG.warn(message);
+        watch.policiesOf(workload).forEach(policy -> {
+            HasMetadata object = watch.object(policy.id());
+            if (object != null) {
+                events.warning(object, PolicyStatuses.NOT_INTERCEPTED, message);
+            }
+        });
+    }
+
+    /** Instances have something to end on a RedisCluster that their policies have left. */
+    public void userStays(OrphanedUser user, Instant most) {
+        String message = "instances of " + PublishedNames.text(user.workload()) + " still end on "
+                + user.cluster().described()
+                + " what they began there; their user there stays until that is done, at most until "
+                + most.truncatedTo(ChronoUnit.SECONDS);
+        policies(user).forEach(policy -> normal(policy.id(), "FormerRedisInUse", message));
+    }
+
+    /** A user is taken away although something may need it. */
+    public void userTaken(OrphanedUser user, Duration after) {
+        String message = "the user of " + PublishedNames.text(user.workload()) + " was taken from "
+                + user.cluster().described() + " after " + after.toSeconds()
+                + " s, though not all instances are known to do without it";
+        LOG.warn(message);
+        policies(user).forEach(policy -> {
+            HasMetadata object = watch.object(policy.id());
+            if (object != null) {
+                events.warning(
+                        object,
+                        "FormerRedisLeft",
+                        message + ". Jobs and changes that wait there are done once a policy with the same keyPrefix"
+                                + " names that Redis again");
+            }
+        });
+    }
+
+    /** Those whose data was where a user is about to go. */
+    private List<Policy> policies(OrphanedUser user) {
+        return watch.policiesOf(user.workload()).stream()
+                .filter(policy -> policy.id().kind() == PolicyKind.CACHE
+                        && user.removal().moved().contains(policy.id().source()))
+                .toList();
+    }
+
+    /** A person asked for it. */
+    public void emptied(HasMetadata policy, EmptiedStatus emptied) {
+        events.normal(
+                policy,
+                "CachesEmptied",
+                String.join(", ", emptied.getCaches()) + ", as " + EmptyRequest.ANNOTATION + "=" + emptied.getRequest()
+                        + " asks for");
+    }
+
+    /** All live instances run what an accepted policy says. */
+    public void enforced(HasMetadata policy, String message) {
+        events.normal(policy, "PolicyEnforced", message);
+    }
+
+    /** A policy is deleted although the API server refuses the document without it. */
+    public void notRemoved(HasMetadata policy, Workload workload, Duration after, String words) {
+        events.warning(
+                policy,
+                PolicyStatuses.PUBLISH_REFUSED,
+                "gave up after " + after.toSeconds() + " s: it is still in the policy document of "
+                        + PublishedNames.text(workload) + ", since the API server refuses the change: " + words);
+    }
+
+    /** A policy that is being deleted is out of the document of a workload. */
+    public void removed(HasMetadata policy, Workload workload, boolean last) {
+        events.normal(
+                policy,
+                "WorkloadPolicyRemoved",
+                last
+                        ? "it was the last policy of " + PublishedNames.text(workload)
+                                + ": its ConfigMap is gone, its Secret goes with its last user in Redis, and instances hear"
+                                + " that nothing is in force"
+                        : "it is out of the policy document of " + PublishedNames.text(workload));
+    }
+
+    /** A policy is deleted although Redis still has the document. */
+    public void gaveUp(HasMetadata policy, String key, Duration after, Map<ClusterId, String> problems) {
+        events.warning(
+                policy,
+                "RedisKeyLeft",
+                "gave up after " + after.toSeconds() + " s: the ConfigMap is gone, but the key "
+                        + key + " is left on "
+                        + problems.entrySet().stream()
+                                .map(problem -> problem.getKey().described() + " (" + problem.getValue() + ")")
+                                .collect(Collectors.joining(", "))
+                        + "; instances that run go on with what it says until they are restarted");
+    }
+
+    private void normal(PolicyId id, String reason, String message) {
+        HasMetadata object = watch.object(id);
+        if (object != null) {
+            events.normal(object, reason, message);
+        }
+    }
+
+    private static String names(Set<ClusterId> clusters, Map<ClusterId, String> problems, boolean failed) {
+        return clusters.stream()
+                .filter(cluster -> problems.containsKey(cluster) == failed)
+                .map(ClusterId::described)
+                .collect(Collectors.joining(", "));
+    }
+}

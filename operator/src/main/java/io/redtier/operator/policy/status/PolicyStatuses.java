@@ -1,0 +1,276 @@
+package io.redtier.operator.policy.status;
+
+import io.redtier.crds.policy.InstancesStatus;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.crds.policy.PublishedDocument;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.rules.Acceptance;
+import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.policy.rules.Resolution.Decision;
+import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.operator.status.Brief;
+import io.redtier.operator.status.Conditions;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.webhook.SidecarBypassCheck;
+import io.redtier.runtime.document.Workload;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Builds the status of a policy. Pure. */
+public final class PolicyStatuses {
+
+    public static final String ACCEPTED = "Accepted";
+    public static final String ENFORCED = "Enforced";
+    static final String NOT_ACCEPTED = "NotAccepted";
+    public static final String CLUSTER_NOT_READY = "ClusterNotReady";
+    public static final String PUBLISH_REFUSED = "PublishRefused";
+    static final String NOT_REPORTED = "NotReported";
+    public static final String NOT_YET_LOADED = "NotYetLoaded";
+    public static final String NOT_INTERCEPTED = "NotIntercepted";
+
+    private PolicyStatuses() {}
+
+    /**
+     * The status to write.
+     *
+     * @param policy about which
+     * @param publishResults for its targets, in their order
+     * @param notReady why RedisClusters that it names are not ready although they took the document
+     * @param bypasses the ways on which requests get past it
+     * @param before the status as it is; may be null
+     * @param now the time, for conditions that change
+     */
+    public static PolicyStatus of(
+            Policy policy,
+            List<PublishResult> publishResults,
+            Map<ClusterId, String> notReady,
+            List<SidecarBypassCheck> bypasses,
+            PolicyStatus before,
+            Instant now) {
+        Map<PublishResult, Decision> decisions = new LinkedHashMap<>();
+        publishResults.forEach(result -> {
+            Decision decision = result.decisions().get(policy.id());
+            if (decision != null) {
+                decisions.put(result, decision);
+            }
+        });
+        Map<PublishResult, EffectiveSince> since = since(policy, decisions, before, now);
+        List<PublishedDocument> documents = documents(since);
+        PolicyStatus status = new PolicyStatus();
+        status.setObservedGeneration(policy.generation());
+        status.setDocuments(documents);
+        status.setRevision(documents.isEmpty() ? null : documents.get(0).getRevision());
+        if (!documents.isEmpty()) {
+            status.setInstances(instances(since));
+            RecentActivity.show(policy, List.copyOf(decisions.keySet()), before, status, now);
+        }
+        List<StatusCondition> conditions =
+                new ArrayList<>(List.of(accepted(policy, decisions), enforced(policy, decisions, since, notReady)));
+        if (!documents.isEmpty()) {
+            notIntercepted(bypasses).ifPresent(conditions::add);
+            WithheldResponses.condition(policy, decisions.keySet(), before).ifPresent(conditions::add);
+            UncachedValues.condition(policy, decisions.keySet()).ifPresent(conditions::add);
+        }
+        conditions.addAll(PolicyWarnings.of(policy, since.keySet()));
+        status.setConditions(
+                Conditions.merge(before == null ? null : before.getConditions(), conditions, policy.generation(), now));
+        status.setDetails(Brief.details(conditions));
+        return status;
+    }
+
+    /** There while it holds, and gone when it does not. */
+    private static Optional<StatusCondition> notIntercepted(List<SidecarBypassCheck> bypasses) {
+        return bypasses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StatusCondition.isTrue(
+                        NOT_INTERCEPTED,
+                        bypasses.get(0).reason(),
+                        bypasses.stream().map(SidecarBypassCheck::message).collect(Collectors.joining("; "))));
+    }
+
+    private static StatusCondition accepted(Policy policy, Map<PublishResult, Decision> decisions) {
+        if (decisions.isEmpty()) {
+            return StatusCondition.isFalse(ACCEPTED, policy.refusal().text(), String.join("; ", policy.errors()));
+        }
+        for (Decision decision : decisions.values()) {
+            Acceptance acceptance = decision.acceptance();
+            if (!acceptance.isAccepted()) {
+                // What of it is in force nevertheless, the condition Enforced says.
+                return StatusCondition.isFalse(ACCEPTED, acceptance.reason().text(), acceptance.message());
+            }
+        }
+        Acceptance acceptance = decisions.values().iterator().next().acceptance();
+        String warnings = decisions.values().stream()
+                .flatMap(decision -> decision.acceptance().warnings().stream())
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return StatusCondition.isTrue(
+                ACCEPTED,
+                Reason.ACCEPTED.text(),
+                acceptance.message() + (warnings.isEmpty() ? "" : "; beware: " + warnings));
+    }
+
+    private static String refusal(Map.Entry<PublishResult, Decision> entry, String words) {
+        return "not published for " + PublishedNames.text(entry.getKey().workload()) + ": " + words
+                + (entry.getValue().inForce() == InForce.NOTHING
+                        ? " (some of what was published is still to be removed)"
+                        : " (what was there stays in force)");
+    }
+
+    private static StatusCondition enforced(
+            Policy policy,
+            Map<PublishResult, Decision> decisions,
+            Map<PublishResult, EffectiveSince> since,
+            Map<ClusterId, String> notReady) {
+        if (decisions.values().stream().allMatch(decision -> decision.inForce() == InForce.NOTHING)) {
+            return StatusCondition.isFalse(
+                    ENFORCED, NOT_ACCEPTED, "nothing of this policy is in force; the condition Accepted says why");
+        }
+        String refusals = decisions.entrySet().stream()
+                .flatMap(entry -> entry.getKey().refusal().stream().map(words -> refusal(entry, words)))
+                .collect(Collectors.joining("; "));
+        if (!refusals.isEmpty()) {
+            return StatusCondition.isFalse(
+                    ENFORCED, PUBLISH_REFUSED, refusals + ". Correct what forbids it, it is tried again");
+        }
+        Map<ClusterId, String> problems = new TreeMap<>(notReady);
+        decisions.keySet().forEach(result -> problems.putAll(result.problems()));
+        problems.keySet().retainAll(policy.clusters());
+        if (!problems.isEmpty()) {
+            return StatusCondition.isFalse(
+                    ENFORCED,
+                    CLUSTER_NOT_READY,
+                    problems.entrySet().stream()
+                            .map(problem -> problem.getKey().described() + ": " + problem.getValue())
+                            .collect(Collectors.joining("; ")));
+        }
+        String earlier = decisions.entrySet().stream()
+                .filter(entry -> entry.getValue().inForce() == InForce.EARLIER)
+                .map(entry -> PublishedNames.text(entry.getKey().workload()))
+                .collect(Collectors.joining(", "));
+        if (!earlier.isEmpty()) {
+            return StatusCondition.isFalse(
+                    ENFORCED,
+                    NOT_ACCEPTED,
+                    "an earlier version of this policy is in force for " + earlier
+                            + "; the condition Accepted says why not this one");
+        }
+        String nowhere = decisions.entrySet().stream()
+                .filter(entry -> entry.getValue().inForce() == InForce.NOTHING)
+                .map(entry -> PublishedNames.text(entry.getKey().workload()))
+                .collect(Collectors.joining(", "));
+        if (!nowhere.isEmpty()) {
+            return StatusCondition.isFalse(
+                    ENFORCED,
+                    NOT_ACCEPTED,
+                    "nothing of this policy is in force for " + nowhere + "; the condition Accepted says why");
+        }
+        return reported(since);
+    }
+
+    private static StatusCondition reported(Map<PublishResult, EffectiveSince> publishResults) {
+        Map<String, EnforcementProgress> silent = new TreeMap<>();
+        Map<String, EnforcementProgress> incomplete = new TreeMap<>();
+        Map<String, EnforcementProgress> complete = new TreeMap<>();
+        publishResults.forEach((result, since) -> {
+            EnforcementProgress progress = effect(result, since);
+            (progress.isComplete() ? complete : progress.total() == 0 ? silent : incomplete)
+                    .put(PublishedNames.text(result.workload()) + " (revision " + since.revision() + ")", progress);
+        });
+        if (!incomplete.isEmpty()) {
+            return StatusCondition.isFalse(
+                    ENFORCED,
+                    NOT_YET_LOADED,
+                    incomplete.entrySet().stream()
+                            .map(entry -> entry.getValue().loaded() + " of "
+                                    + entry.getValue().total() + " instances of " + entry.getKey()
+                                    + " have loaded it: "
+                                    + String.join("; ", entry.getValue().lagging()))
+                            .collect(Collectors.joining(". ")));
+        }
+        if (!silent.isEmpty()) {
+            return StatusCondition.isUnknown(
+                    ENFORCED,
+                    NOT_REPORTED,
+                    "no instance of " + String.join(", ", silent.keySet())
+                            + " reports. Instances do when they use the Redtier library, have the document mounted and"
+                            + " reach its Redis");
+        }
+        return StatusCondition.isTrue(
+                ENFORCED,
+                ENFORCED,
+                complete.entrySet().stream()
+                        .map(entry -> "in force in "
+                                + (entry.getValue().total() == 1
+                                        ? "the one instance"
+                                        : "all " + entry.getValue().total() + " instances")
+                                + " of " + entry.getKey())
+                        .collect(Collectors.joining(", ")));
+    }
+
+    private static EnforcementProgress effect(PublishResult result, EffectiveSince since) {
+        return EnforcementProgress.of(result.document().orElseThrow(), since.generation(), result.instances());
+    }
+
+    private static InstancesStatus instances(Map<PublishResult, EffectiveSince> publishResults) {
+        int loaded = 0;
+        int total = 0;
+        for (Map.Entry<PublishResult, EffectiveSince> entry : publishResults.entrySet()) {
+            EnforcementProgress progress = effect(entry.getKey(), entry.getValue());
+            loaded += progress.loaded();
+            total += progress.total();
+        }
+        InstancesStatus status = new InstancesStatus();
+        status.setLoaded(loaded);
+        status.setTotal(total);
+        status.setSummary(loaded + "/" + total);
+        return status;
+    }
+
+    /** Of those publications that have a document with something of the policy. */
+    private static Map<PublishResult, EffectiveSince> since(
+            Policy policy, Map<PublishResult, Decision> decisions, PolicyStatus before, Instant now) {
+        Map<PublishResult, EffectiveSince> since = new LinkedHashMap<>();
+        decisions.forEach((result, decision) -> result.document()
+                .filter(document -> decision.inForce() != InForce.NOTHING)
+                .ifPresent(document -> since.put(
+                        result,
+                        EffectiveSince.of(
+                                policy,
+                                decision,
+                                document,
+                                result.unchangedSince().getOrDefault(policy.id(), 0L),
+                                before,
+                                now))));
+        return since;
+    }
+
+    private static List<PublishedDocument> documents(Map<PublishResult, EffectiveSince> since) {
+        return since.entrySet().stream()
+                .map(entry -> document(entry.getKey().workload(), entry.getValue()))
+                .sorted(Comparator.comparing(PublishedDocument::getName).thenComparing(PublishedDocument::getKind))
+                .toList();
+    }
+
+    private static PublishedDocument document(Workload workload, EffectiveSince since) {
+        PublishedDocument published = new PublishedDocument();
+        published.setKind(workload.kind());
+        published.setName(workload.name());
+        published.setConfigMap(PublishedNames.configMap(workload));
+        published.setBindingSecret(PublishedNames.bindingSecret(workload));
+        published.setRevision(since.revision());
+        published.setGeneration(since.generation());
+        published.setSince(since.time());
+        return published;
+    }
+}

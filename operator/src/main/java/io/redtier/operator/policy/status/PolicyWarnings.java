@@ -1,0 +1,129 @@
+package io.redtier.operator.policy.status;
+
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.rules.ForeignPaths;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.status.DoubtfulValues;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.LimitEntry.KeyPart.Source;
+import io.redtier.runtime.document.Network;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Conditions that say what a policy does not do although it is accepted; they are there while that is so. Pure. */
+public final class PolicyWarnings {
+    static final String PATHS_NEVER_MATCH = "PathsNeverMatch";
+    static final String CLIENTS_COUNT_AS_ONE = "ClientsCountAsOne";
+    public static final String SUSPENDED = "Suspended";
+
+    /** All types, for those who tell of them. */
+    public static final List<String> TYPES =
+            List.of(DoubtfulValues.TYPE, SUSPENDED, PATHS_NEVER_MATCH, CLIENTS_COUNT_AS_ONE);
+
+    private static final int NAMED = 5;
+    private static final String FOREIGN_SYNTAX = "ForeignSyntax";
+    private static final String PROXY_NOT_TRUSTED = "ProxyNotTrusted";
+
+    private PolicyWarnings() {}
+
+    /** @param publishResults those that it has a part in */
+    static List<StatusCondition> of(Policy policy, Collection<PublishResult> publishResults) {
+        List<StatusCondition> warnings = new ArrayList<>();
+        DoubtfulValues.condition(policy.doubts()).ifPresent(warnings::add);
+        if (policy.suspended()) {
+            warnings.add(StatusCondition.isTrue(
+                    SUSPENDED,
+                    "SpecSuspend",
+                    policy.id().kind() == PolicyKind.CACHE
+                            ? "spec.suspend is true: every read goes to its loader or the app, wherever Enforced says that the"
+                                    + " policy is in force; locks and queues go on. Write suspend: false to have the caches back"
+                            : "spec.suspend is true: its limits let all requests through, and count on, wherever Enforced says"
+                                    + " that the policy is in force. Write suspend: false to have them back"));
+        }
+        paths(policy).ifPresent(warnings::add);
+        clients(policy, publishResults).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private static Optional<StatusCondition> paths(Policy policy) {
+        List<String> found = new ArrayList<>();
+        new TreeMap<>(policy.part().limits())
+                .forEach((name, limit) -> foreign(
+                        "spec.limits." + name + ".when.paths",
+                        limit.when().paths().stream()
+                                // To close all paths makes no sense, and those that begin with a dot much.
+                                .filter(path ->
+                                        !path.equals("/.*") || !limit.rate().allowsNothing())
+                                .toList(),
+                        found));
+        new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
+            if (cache.http() != null) {
+                foreign("spec.caches." + name + ".http.paths", cache.http().paths(), found);
+            }
+        });
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StatusCondition.isTrue(
+                        PATHS_NEVER_MATCH,
+                        FOREIGN_SYNTAX,
+                        found.stream().limit(NAMED).collect(Collectors.joining("; "))
+                                + (found.size() > NAMED ? "; and " + (found.size() - NAMED) + " more" : "")));
+    }
+
+    private static void foreign(String field, List<String> paths, List<String> found) {
+        paths.forEach(path -> ForeignPaths.instead(path)
+                .ifPresent(own -> found.add(field + ": \"" + path + "\" matches no usual path; write " + own)));
+    }
+
+    private static Optional<StatusCondition> clients(Policy policy, Collection<PublishResult> publishResults) {
+        String limits = new TreeMap<>(policy.part().limits())
+                .entrySet().stream()
+                        .filter(limit -> looksAtAddress(limit.getValue()))
+                        .map(limit -> "spec.limits." + limit.getKey())
+                        .collect(Collectors.joining(", "));
+        if (limits.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> workloads = new ArrayList<>();
+        TreeSet<String> proxies = new TreeSet<>();
+        publishResults.forEach(result -> {
+            List<String> named = result.instances().reports().stream()
+                    .map(InstanceReport::untrustedProxies)
+                    .flatMap(List::stream)
+                    // Workloads write what they like into Redis.
+                    .filter(address -> Network.address(address).isPresent())
+                    .toList();
+            if (!named.isEmpty()) {
+                workloads.add(PublishedNames.text(result.workload()));
+                proxies.addAll(named);
+            }
+        });
+        if (workloads.isEmpty()) {
+            return Optional.empty();
+        }
+        // Whoever forges the header is named as well, and addresses of clients may have to be kept out.
+        String where = policy.topKeys() ? " (" + proxies.first() + (proxies.size() > 1 ? " and others)" : ")") : "";
+        return Optional.of(StatusCondition.isTrue(
+                CLIENTS_COUNT_AS_ONE,
+                PROXY_NOT_TRUSTED,
+                limits + ": clients of " + String.join(", ", workloads) + " behind an untrusted proxy" + where
+                        + " count as one. If it is yours, name its network in the pods' annotation"
+                        + " redtier.io/trusted-proxies"));
+    }
+
+    /** Whom it counts, or whether it does. */
+    private static boolean looksAtAddress(LimitEntry limit) {
+        return limit.key().stream().anyMatch(part -> part.from() == Source.ClientIp)
+                || !limit.when().clientCidrs().isEmpty()
+                || !limit.when().notClientCidrs().isEmpty();
+    }
+}

@@ -1,0 +1,37 @@
+package io.redtier.operator.policy.status;
+
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.webhook.InjectedPod;
+import io.redtier.runtime.document.LimitEntry.KeyPart;
+import io.redtier.runtime.document.Workload;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+
+/** What about sidecars the owner of a policy should know, although it is accepted. Pure. */
+public final class SidecarWarnings {
+
+    private SidecarWarnings() {}
+
+    /** @param pods of the workload that ask for the sidecar */
+    public static List<String> of(Policy policy, Workload workload, Collection<InjectedPod> pods) {
+        List<String> warnings = new ArrayList<>();
+        if (pods.stream().anyMatch(InjectedPod::sidecar)) {
+            new TreeMap<>(policy.part().limits()).forEach((name, limit) -> {
+                if (limit.key().stream().anyMatch(part -> part.from() == KeyPart.Source.Principal)) {
+                    warnings.add("spec.limits." + name + ".key: the sidecar of " + PublishedNames.text(workload)
+                            + " knows no users, so Principal counts all together; write {from: Header, name: ...}"
+                            + " with a header that tells who asks");
+                }
+            });
+        }
+        pods.stream()
+                .flatMap(pod -> pod.mistakes().stream())
+                .distinct()
+                .sorted()
+                .forEach(mistake -> warnings.add("pods of " + PublishedNames.text(workload) + ": " + mistake));
+        return warnings;
+    }
+}

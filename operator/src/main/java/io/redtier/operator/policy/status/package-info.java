@@ -1,0 +1,2 @@
+/** Builds the status and warnings of policies, and records their Events and metrics. */
+package io.redtier.operator.policy.status;

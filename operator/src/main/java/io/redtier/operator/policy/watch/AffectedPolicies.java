@@ -1,0 +1,104 @@
+package io.redtier.operator.policy.watch;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.policy.model.ClusterConnection;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.model.PublishedObjects;
+import io.redtier.operator.policy.rules.ClusterFacts;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyClaim;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.PolicyIndex;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.runtime.document.Workload;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Finds the policies that a change may affect. Thread-safe. */
+final class AffectedPolicies {
+
+    private final PolicyIndex book;
+    private final RecentResults results;
+    private final Map<PolicyKind, Consumer<PolicyId>> listeners = new ConcurrentHashMap<>();
+
+    AffectedPolicies(PolicyIndex book, RecentResults results) {
+        this.results = results;
+        this.book = book;
+    }
+
+    void listen(PolicyKind kind, Consumer<PolicyId> listener) {
+        listeners.put(kind, listener);
+    }
+
+    void clusterChanged(HasMetadata before, HasMetadata after) {
+        if (before == null || after == null || !asSeen(before).equals(asSeen(after))) {
+            tell(ClusterId.of(before == null ? after : before));
+        }
+    }
+
+    /** Of all that one tells, what matters here; its memory use, for one, changes all the time. */
+    private static Map.Entry<ClusterFacts, ClusterConnection> asSeen(HasMetadata object) {
+        ClusterObject cluster = new ClusterObject(object);
+        return Map.entry(cluster.facts(), cluster.connection());
+    }
+
+    /**
+     * Its owners too: one that was pointed at another workload before its ConfigMap was seen has a part to take back.
+     */
+    void publishedChanged(HasMetadata object) {
+        Set<PolicyId> concerned = new HashSet<>(PublishedObjects.ownersOf(object));
+        PublishedObjects.workloadOf(object)
+                .ifPresent(workload -> book.ofWorkload(workload).forEach(policy -> concerned.add(policy.id())));
+        tell(concerned);
+    }
+
+    void secretChanged(Secret secret) {
+        publishedChanged(secret);
+        UserSecret.workloadOf(secret).ifPresent(this::tell);
+        String cluster = secret.getMetadata().getLabels().get("app.kubernetes.io/instance");
+        // Those that policies need: the password and the authorities. Another one changes with every workload.
+        if (cluster != null
+                && Set.of(ClusterConnection.passwordSecret(cluster), ClusterConnection.bindingSecret(cluster))
+                        .contains(secret.getMetadata().getName())) {
+            tell(new ClusterId(secret.getMetadata().getNamespace(), cluster));
+        }
+    }
+
+    /** Somebody gives these keys up. */
+    void released(KeyClaim keys) {
+        tell(book.ofCluster(keys.cluster()).stream().filter(keys::isWantedBy).map(Policy::id));
+    }
+
+    void tell(ClusterId cluster) {
+        tell(book.ofCluster(cluster).stream().map(Policy::id));
+    }
+
+    void tell(Workload workload) {
+        tell(book.ofWorkload(workload).stream().map(Policy::id));
+    }
+
+    void tell(Collection<PolicyId> ids) {
+        // For all before any is looked at, so that one publication serves them.
+        ids.stream()
+                .map(book::get)
+                .filter(Objects::nonNull)
+                .flatMap(policy -> policy.targets().stream())
+                .distinct()
+                .forEach(results::forget);
+        ids.forEach(id -> Optional.ofNullable(listeners.get(id.kind())).ifPresent(listener -> listener.accept(id)));
+    }
+
+    void tell(Stream<PolicyId> ids) {
+        tell(ids.toList());
+    }
+}

@@ -1,0 +1,189 @@
+package io.redtier.operator.policy.watch;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/** Informers that are started and stopped together. Not thread-safe. */
+final class Informers {
+
+    private static final Logger LOG = Logger.getLogger(Informers.class);
+
+    private final Duration startTimeout;
+    private final List<SharedIndexInformer<?>> all = new ArrayList<>();
+
+    Informers(Duration startTimeout) {
+        this.startTimeout = startTimeout;
+    }
+
+    /**
+     * Adds an informer, whose objects come without {@code managedFields}.
+     *
+     * @param changed told of each change with the object before (null: it is new) and after (null: it is gone)
+     */
+    <T extends HasMetadata> SharedIndexInformer<T> add(Informable<T> objects, BiConsumer<T, T> changed) {
+        SharedIndexInformer<T> informer = objects.runnableInformer(0);
+        informer.itemStore(new TrimmedInformerStore<>());
+        return register(informer, changed);
+    }
+
+    /** As {@link #add(Informable, BiConsumer)}, one informer for each of {@code places}. */
+    <T extends HasMetadata> WatchedObjects<T> add(List<? extends Informable<T>> places, BiConsumer<T, T> changed) {
+        return new WatchedObjects<>(
+                places.stream().map(objects -> add(objects, changed)).toList());
+    }
+
+    /** As {@link #add}, but keeps nothing of the objects besides their names; for kinds with many large objects. */
+    <T extends HasMetadata> SharedIndexInformer<T> addKeys(
+            Informable<T> objects, Class<T> type, KubernetesClient client, BiConsumer<? super T, ? super T> changed) {
+        SharedIndexInformer<T> informer = reduced(objects, type, client);
+        informer.removeNamespaceIndex();
+        return register(informer, changed::accept);
+    }
+
+    /**
+     * As {@link #add}, but keeps only some fields of the objects besides their names, such as {@code spec.selector}.
+     */
+    <T extends HasMetadata> WatchedObjects<T> addFields(
+            List<? extends Informable<T>> places,
+            Class<T> type,
+            KubernetesClient client,
+            BiConsumer<T, T> changed,
+            String... fields) {
+        return new WatchedObjects<>(places.stream()
+                .map(objects -> register(reduced(objects, type, client, fields), changed))
+                .toList());
+    }
+
+    private static <T extends HasMetadata> SharedIndexInformer<T> reduced(
+            Informable<T> objects, Class<T> type, KubernetesClient client, String... fields) {
+        SharedIndexInformer<T> informer = objects.runnableInformer(0);
+        informer.itemStore(new ReducedStateItemStore<>(
+                ReducedStateItemStore.NAME_KEY_STATE, type, client.getKubernetesSerialization(), fields));
+        return informer;
+    }
+
+    /**
+     * Starts them and returns when every one knows all its objects.
+     *
+     * @throws IllegalStateException if that fails or takes too long
+     */
+    void start() {
+        try {
+            begin().get(startTimeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IllegalStateException("can't watch the objects that policies depend on", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while starting to watch", e);
+        }
+    }
+
+    /** Starts them without waiting; what it returns completes when every one knows all its objects. */
+    CompletableFuture<Void> begin() {
+        return CompletableFuture.allOf(all.stream()
+                .map(informer -> informer.start().toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+
+    /** Stops them. */
+    void stop() {
+        all.forEach(SharedIndexInformer::stop);
+    }
+
+    private <T extends HasMetadata> SharedIndexInformer<T> register(
+            SharedIndexInformer<T> informer, BiConsumer<T, T> changed) {
+        informer.exceptionHandler((started, error) -> {
+            LOG.warnf(error, "Watching %s failed", informer.getApiTypeClass().getSimpleName());
+            return started;
+        });
+        informer.addEventHandler(new ResourceEventHandler<T>() {
+            @Override
+            public void onAdd(T object) {
+                changed.accept(null, object);
+            }
+
+            @Override
+            public void onUpdate(T before, T after) {
+                changed.accept(before, after);
+            }
+
+            @Override
+            public void onDelete(T object, boolean stateUnknown) {
+                changed.accept(object, null);
+            }
+        });
+        all.add(informer);
+        return informer;
+    }
+
+    /**
+     * Informer store without {@code managedFields}: they can be larger than all the rest of a policy, and nobody reads them
+     * here. Thread-safe.
+     *
+     * @param <T> the objects
+     */
+    static final class TrimmedInformerStore<T extends HasMetadata> extends BasicItemStore<T> {
+
+        TrimmedInformerStore() {
+            super(Cache::metaNamespaceKeyFunc);
+        }
+
+        @Override
+        public T put(String key, T object) {
+            object.getMetadata().setManagedFields(List.of());
+            return super.put(key, object);
+        }
+    }
+
+    /**
+     * The objects of one kind wherever the operator looks, as its informers know them. Thread-safe.
+     *
+     * @param informers one for all namespaces, or one for each
+     * @param <T> the kind
+     */
+    record WatchedObjects<T extends HasMetadata>(List<SharedIndexInformer<T>> informers) {
+
+        /** The object; null if there is none. */
+        T get(String namespace, String name) {
+            String key = Cache.namespaceKeyFunc(namespace, name);
+            return informers.stream()
+                    .map(informer -> informer.getStore().getByKey(key))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        Stream<T> all() {
+            return informers.stream().flatMap(informer -> informer.getStore().list().stream());
+        }
+
+        /** Those that an indexer finds under a key. */
+        Stream<T> byIndex(String index, String key) {
+            return informers.stream().flatMap(informer -> informer.getIndexer().byIndex(index, key).stream());
+        }
+
+        /** To be called before they are started. */
+        void addIndexers(Map<String, Function<T, List<String>>> indexers) {
+            informers.forEach(informer -> informer.addIndexers(indexers));
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.redtier.operator.policy.watch;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.policy.rules.NamespaceQuota;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.PolicyIndex;
+import io.redtier.operator.policy.rules.PolicyReader;
+import io.redtier.runtime.document.Workload;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Keeps the policy index up to date, with as many policies of each namespace as its quota allows. Thread-safe. */
+public final class PolicyIndexer {
+
+    private final PolicyIndex book;
+    private final NamespaceQuota quota;
+    private final Function<PolicyId, HasMetadata> objects;
+    private final BiConsumer<Workload, LabelSelector> release;
+
+    /**
+     * For one index.
+     *
+     * @param objects the policies as last seen; null for one that is gone
+     * @param release told of selectors that a policy had
+     */
+    PolicyIndexer(
+            PolicyIndex book,
+            NamespaceQuota quota,
+            Function<PolicyId, HasMetadata> objects,
+            BiConsumer<Workload, LabelSelector> release) {
+        this.book = book;
+        this.quota = quota;
+        this.objects = objects;
+        this.release = release;
+    }
+
+    /**
+     * Updates the index from the store. In one step: threads that overtake each other would enter outdated objects.
+     *
+     * @return the policies whose decision may differ now
+     */
+    Set<PolicyId> update(PolicyId id) {
+        synchronized (book) {
+            HasMetadata now = objects.apply(id);
+            Set<PolicyId> moved = now == null
+                    ? quota.remove(id)
+                    : quota.put(id, PolicyReader.created(now.getMetadata()), PolicyReader.size(spec(now)));
+            Set<PolicyId> concerned = new LinkedHashSet<>(enter(id, now));
+            moved.forEach(other -> concerned.addAll(enter(other, objects.apply(other))));
+            return concerned;
+        }
+    }
+
+    private Set<PolicyId> enter(PolicyId id, HasMetadata now) {
+        Policy before = book.get(id);
+        Set<PolicyId> concerned = now == null
+                ? book.remove(id)
+                : book.put(quota.excess(id)
+                        .map(why -> PolicyReader.unread(id.kind(), now.getMetadata(), spec(now), why))
+                        .orElseGet(() -> read(now)));
+        if (before != null) {
+            before.selectors().forEach(release);
+        }
+        return concerned;
+    }
+
+    public static Policy read(HasMetadata object) {
+        return object instanceof CachePolicy policy
+                ? PolicyReader.read(policy)
+                : PolicyReader.read((RateLimitPolicy) object);
+    }
+
+    private static Object spec(HasMetadata object) {
+        return object instanceof CachePolicy policy ? policy.getSpec() : ((RateLimitPolicy) object).getSpec();
+    }
+}

@@ -1,0 +1,316 @@
+package io.redtier.operator.policy.watch;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.Labels;
+import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.externalredis.ExternalAccess;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.model.PolicySettings;
+import io.redtier.operator.policy.model.PublishedObjects;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyPrefixOwnership;
+import io.redtier.operator.policy.rules.NamespaceQuota;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.PolicyIndex;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.watch.Informers.WatchedObjects;
+import io.redtier.operator.policy.watch.PublishedDocuments.Recalled;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Watches the Kubernetes objects that decide about policies, once for both controllers: two views of their own would
+ * differ for moments and publish in turns. Thread-safe.
+ */
+@ApplicationScoped
+public class PolicyWatch {
+
+    private final KubernetesClient client;
+    private final PolicySettings settings;
+    private final PolicyIndex book = new PolicyIndex();
+    private final PolicyIndexer indexer;
+    private final KeyPrefixOwnership keyPrefixOwnership = new KeyPrefixOwnership();
+    private final RecentResults recentResults = new RecentResults();
+    private final AffectedPolicies affectedPolicies = new AffectedPolicies(book, recentResults);
+    private final Workloads workloads;
+    private final InjectedPods injectedPods;
+    private final SelectedPods selectedPods;
+
+    private volatile boolean complete;
+    private Informers informers;
+    private WatchedObjects<CachePolicy> cachePolicies;
+    private WatchedObjects<RateLimitPolicy> limitPolicies;
+    private WatchedClusters clusters;
+    private WatchedObjects<ConfigMap> publishedObjects;
+    private WatchedObjects<Secret> ownSecrets;
+    private UserSecrets userSecrets;
+    private PublishedMaps publishedMaps;
+    private final ReadAfterWriteCache<ConfigMap> configMaps;
+    private final ReadAfterWriteCache<Secret> secrets;
+    private final WatchScope scope;
+    private final NamespaceLabels namespaceLabels;
+    private final Installation installation;
+    private volatile BiConsumer<HasMetadata, Boolean> policyListener = (policy, gone) -> {};
+    private volatile BiConsumer<HasMetadata, Boolean> policyMetrics = (policy, gone) -> {};
+
+    public PolicyWatch(KubernetesClient client, PolicySettings settings, OperatorConfig operator) {
+        this.client = client;
+        this.settings = settings;
+        this.scope = new WatchScope(operator.watchNamespaces().orElse(List.of()));
+        this.namespaceLabels = new NamespaceLabels(client, scope);
+        this.installation = new Installation(client, scope.isEverywhere());
+        this.workloads = new Workloads(client, scope, affectedPolicies::tell);
+        this.injectedPods = new InjectedPods(client, scope, affectedPolicies::tell);
+        this.selectedPods = new SelectedPods(client, affectedPolicies::tell, this::isSelected);
+        this.indexer = new PolicyIndexer(
+                book,
+                new NamespaceQuota(settings.namespacePolicies(), settings.namespaceBytes()),
+                this::object,
+                selectedPods::release);
+        this.configMaps = new ReadAfterWriteCache<>(client, (namespace, name) -> publishedObjects.get(namespace, name));
+        this.secrets = new ReadAfterWriteCache<>(client, (namespace, name) -> ownSecrets.get(namespace, name));
+    }
+
+    /**
+     * Names who is told of each change of a policy, and whether it is gone; from the watching threads, also before all
+     * is known.
+     */
+    public void onPolicy(BiConsumer<HasMetadata, Boolean> listener) {
+        policyListener = listener;
+    }
+
+    /** Names who shows the problems of policies; told as {@link #onPolicy} says. */
+    public void onProblem(BiConsumer<HasMetadata, Boolean> metrics) {
+        policyMetrics = metrics;
+    }
+
+    /** Names who is told that a policy of {@code kind} should be looked at again; called from the watching threads. */
+    public void onAffected(PolicyKind kind, Consumer<PolicyId> listener) {
+        affectedPolicies.listen(kind, listener);
+    }
+
+    /**
+     * Starts watching, if that has not happened yet, and returns when all objects are known.
+     *
+     * @throws IllegalStateException if they aren't within the configured time
+     */
+    public synchronized void start() {
+        if (informers != null) {
+            return;
+        }
+        Informers added = new Informers(settings.startTimeout());
+        // Asks the API server, which may not answer: then the next one who starts begins anew.
+        clusters = new WatchedClusters(added, client, scope, affectedPolicies);
+        informers = added;
+        cachePolicies = informers.add(
+                scope.all(client.resources(CachePolicy.class)),
+                (before, after) -> policyChanged(PolicyKind.CACHE, before, after));
+        limitPolicies = informers.add(
+                scope.all(client.resources(RateLimitPolicy.class)),
+                (before, after) -> policyChanged(PolicyKind.RATE_LIMIT, before, after));
+        namespaceLabels.addTo(
+                informers,
+                name -> affectedPolicies.tell(book.ofNamespace(name).stream().map(Policy::id)));
+        publishedObjects = informers.add(
+                scope.all(client.configMaps(), maps -> maps.withLabels(PublishedObjects.labels())), (before, after) -> {
+                    if (after == null) {
+                        configMaps.gone(before);
+                    }
+                    affectedPolicies.publishedChanged(before == null ? after : before);
+                });
+        publishedMaps = new PublishedMaps(publishedObjects);
+        ownSecrets = informers.add(
+                scope.all(client.secrets(), all -> all.withLabel("app.kubernetes.io/managed-by", Labels.MANAGER)),
+                (before, after) -> {
+                    if (after == null) {
+                        secrets.gone(before);
+                    }
+                    affectedPolicies.secretChanged(before == null ? after : before);
+                });
+        userSecrets = new UserSecrets(ownSecrets);
+        workloads.addTo(informers);
+        injectedPods.addTo(informers);
+        try {
+            informers.start();
+        } catch (RuntimeException e) {
+            // Who asks next must not take half of the objects for all.
+            stop();
+            throw e;
+        }
+        fillIndex();
+        published()
+                // Those without a policy, too: their instances use the keys until the document is withdrawn.
+                .forEach(workload -> keyPrefixOwnership.recall(
+                        workload,
+                        PublishedDocuments.load(workload, this)
+                                .map(Recalled::claims)
+                                .orElse(Set.of())));
+        complete = true;
+    }
+
+    /** Whether it watches, and all objects are known. */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    /** Handlers run some time after the stores are filled; the index must be complete before anyone reads it. */
+    private void fillIndex() {
+        Set<PolicyId> known = new HashSet<>(book.ids());
+        cachePolicies.all().forEach(policy -> known.add(id(PolicyKind.CACHE, policy)));
+        limitPolicies.all().forEach(policy -> known.add(id(PolicyKind.RATE_LIMIT, policy)));
+        known.forEach(indexer::update);
+    }
+
+    private void policyChanged(PolicyKind kind, HasMetadata before, HasMetadata after) {
+        HasMetadata last = after == null ? before : after;
+        affectedPolicies.tell(indexer.update(id(kind, last)));
+        policyListener.accept(last, after == null);
+        policyMetrics.accept(last, after == null);
+    }
+
+    /** The workloads that have something published, and no policy any more. */
+    public List<Workload> leftBehind() {
+        return published()
+                .filter(workload -> book.ofWorkload(workload).isEmpty())
+                .toList();
+    }
+
+    private Stream<Workload> published() {
+        return publishedObjects.all().flatMap(map -> PublishedObjects.workloadOf(map).stream());
+    }
+
+    private boolean isSelected(Workload workload, LabelSelector selector) {
+        return book.ofWorkload(workload).stream()
+                .anyMatch(policy -> selector.equals(policy.selectors().get(workload)));
+    }
+
+    /** Stops watching. */
+    public synchronized void stop() {
+        complete = false;
+        if (informers != null) {
+            informers.stop();
+            selectedPods.stop();
+            informers = null;
+        }
+    }
+
+    /** A policy as last seen; null if there is none. */
+    public Policy policy(PolicyId id) {
+        return book.get(id);
+    }
+
+    /** The policies that are attached to a workload. */
+    public List<Policy> policiesOf(Workload workload) {
+        return book.ofWorkload(workload);
+    }
+
+    /** The policies of any workload that claim keys which one of these claims. */
+    public Collection<Policy> overlapping(Collection<Policy> policies) {
+        return book.overlapping(policies);
+    }
+
+    /** Whose keys are whose. */
+    public KeyPrefixOwnership keyOwnership() {
+        return keyPrefixOwnership;
+    }
+
+    /** What came of publishing workloads, as long as nothing has changed for them. */
+    public RecentResults recentResults() {
+        return recentResults;
+    }
+
+    /** Notes what is in force for a workload; who waits for keys that it has no longer is looked at again. */
+    public void inForce(Workload workload, Optional<PolicyDocument> document) {
+        keyPrefixOwnership.published(workload, document).forEach(affectedPolicies::released);
+    }
+
+    /** Whether a workload exists. */
+    public boolean exists(Workload workload) {
+        return workloads.exists(workload);
+    }
+
+    /** The ready pods of a workload; empty if it is of a kind that is not watched. */
+    Optional<ReadyPods.Count> readyPods(Workload workload) {
+        return workloads.readyPods(workload);
+    }
+
+    /** Whether a workload of a kind that is not watched has a pod. */
+    public boolean hasPods(Workload workload, LabelSelector selector) {
+        return selectedPods.any(workload, selector);
+    }
+
+    /** The pods that ask for the sidecar. */
+    public InjectedPods injectedPods() {
+        return injectedPods;
+    }
+
+    /** A RedisCluster or ExternalRedis. */
+    public Optional<ClusterObject> cluster(ClusterId id) {
+        return clusters.get(id);
+    }
+
+    /** How an ExternalRedis is logged in to. */
+    public ExternalAccess access(ExternalRedis external) {
+        return clusters.access(external);
+    }
+
+    /** The labels of a namespace; empty if it isn't known. */
+    public Map<String, String> namespaceLabels(String name) {
+        return namespaceLabels.of(name);
+    }
+
+    /** Whose what is published is besides the policies. */
+    public Installation installation() {
+        return installation;
+    }
+
+    /** The ConfigMaps with the documents. */
+    public ReadAfterWriteCache<ConfigMap> configMaps() {
+        return configMaps;
+    }
+
+    /** The Secrets that the operator made, for workloads and for RedisClusters. */
+    public ReadAfterWriteCache<Secret> secrets() {
+        return secrets;
+    }
+
+    /** The users of workloads. */
+    public UserSecrets userSecrets() {
+        return userSecrets;
+    }
+
+    /** A policy object as last seen; null if there is none. */
+    public HasMetadata object(PolicyId id) {
+        return id.kind() == PolicyKind.CACHE
+                ? cachePolicies.get(id.namespace(), id.name())
+                : limitPolicies.get(id.namespace(), id.name());
+    }
+
+    /** The workloads for whose document a policy was an owner when it was published last. */
+    public List<Workload> publishedWith(Policy policy) {
+        return publishedMaps.workloads(policy);
+    }
+
+    private static PolicyId id(PolicyKind kind, HasMetadata object) {
+        return new PolicyId(
+                kind, object.getMetadata().getNamespace(), object.getMetadata().getName());
+    }
+}

@@ -1,0 +1,117 @@
+package io.redtier.operator.policy.watch;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.policy.model.Generations.Published;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyClaim;
+import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.runtime.document.InvalidDocumentException;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.document.Workload;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** Reads published policy documents from their ConfigMaps. Stateless. */
+public final class PublishedDocuments {
+
+    private static final Logger LOG = Logger.getLogger(PublishedDocuments.class);
+
+    private PublishedDocuments() {}
+
+    /** The document in a ConfigMap (may be null), unless it has none that can be read. */
+    static Optional<PolicyDocument> parse(ConfigMap map) {
+        String json =
+                map == null || map.getData() == null ? null : map.getData().get(PublishedNames.DOCUMENT);
+        if (json == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)));
+        } catch (InvalidDocumentException e) {
+            LOG.warnf("%s holds no policy document and is replaced: %s", map.getFullResourceName(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The document in a ConfigMap (may be null) as it was written. */
+    public static Optional<Published> publishedIn(ConfigMap map) {
+        return parse(map)
+                .map(document ->
+                        new Published(document.generation(), map.getData().get(PublishedNames.DOCUMENT)));
+    }
+
+    /** The RedisClusters that a document names. */
+    public static Set<ClusterId> clusters(PolicyDocument document) {
+        Set<ClusterId> clusters = new TreeSet<>();
+        document.clusters().keySet().forEach(name -> clusters.add(ClusterId.parse(name)));
+        return clusters;
+    }
+
+    /**
+     * A document that counts.
+     *
+     * @param unproven the RedisClusters in it that did not exist. What it has there stays as it is until they do:
+     *     instances go on with it, but nobody has keys there for it
+     */
+    public record Recalled(PolicyDocument document, Set<ClusterId> unproven) {
+
+        /** Whose keys are whose by it. */
+        Set<KeyClaim> claims() {
+            return KeyClaim.of(document).stream()
+                    .filter(claim -> !unproven.contains(claim.cluster()))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /**
+     * Loads what was published before this operator started; empty if there is nothing that counts. A document counts only
+     * if the workload's users have the rights that it needs: it lies in the workload's own namespace, and who may write
+     * there must not get the keys of others by it. Their rights lie in the namespaces of the RedisClusters, and are deleted
+     * with these.
+     */
+    public static Optional<Recalled> load(Workload workload, PolicyWatch watch) {
+        Optional<PolicyDocument> document = parse(
+                        watch.configMaps().get(workload.namespace(), PublishedNames.configMap(workload)))
+                .filter(found -> found.workload().equals(workload))
+                .filter(found -> found.clusters().keySet().stream().allMatch(name -> name.contains("/")));
+        Optional<Recalled> recalled = document.map(found -> new Recalled(found, missing(found, watch)));
+        Optional<KeyClaim> strange = recalled.stream()
+                .flatMap(found -> found.claims().stream())
+                .filter(claim -> !isAllowed(workload, claim, watch))
+                .findFirst();
+        strange.ifPresent(claim -> LOG.warnf(
+                "The policy document of %s names keys \"%s\" on %s, to which it has no right; it is replaced",
+                PublishedNames.text(workload), claim.prefix(), claim.cluster().described()));
+        return strange.isPresent() ? Optional.empty() : recalled;
+    }
+
+    private static Set<ClusterId> missing(PolicyDocument document, PolicyWatch watch) {
+        Set<ClusterId> clusters = clusters(document);
+        clusters.removeIf(id -> watch.cluster(id).isPresent());
+        return clusters;
+    }
+
+    /** Without a password there are no users, and everybody may touch everything anyway. */
+    private static boolean isAllowed(Workload workload, KeyClaim claim, PolicyWatch watch) {
+        boolean isOpen = watch.cluster(claim.cluster())
+                .filter(cluster -> cluster.connection().passwordSecret() == null)
+                .isPresent();
+        return isOpen
+                || Optional.ofNullable(watch.secrets()
+                                .get(
+                                        claim.cluster().namespace(),
+                                        UserSecret.name(claim.cluster().name(), workload)))
+                        .flatMap(UserSecret::read)
+                        .map(AclUser::rules)
+                        .filter(rules -> rules.contains(WorkloadUser.keys(claim.prefix())))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,68 @@
+package io.redtier.operator.policy.instances;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What is remembered of instances, and when they are asked about again. */
+class InstanceReportCacheTest {
+
+    private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Duration VERIFY = Duration.ofSeconds(30);
+    private static final ClusterId ONE = new ClusterId("shop", "one");
+    private static final ClusterId OTHER = new ClusterId("shop", "other");
+    private static final PolicyDocument DOCUMENT = PolicyDocument.of(
+                    new Workload("shop", "Deployment", "catalog"), Map.of(), Map.of(), Map.of(), Map.of())
+            .withGeneration(3);
+
+    private final InstanceReportCache settled = InstanceReportCache.NOTHING
+            .waitingFor(DOCUMENT.revision(), NOW.minusSeconds(300))
+            .answered(Map.of(ONE, Map.of("a", report(3)), OTHER, Map.of("a", report(2))), true, NOW);
+
+    @Test
+    void aRedisThatDoesNotAnswerOnceTakesNoInstanceAway() {
+        InstanceReportCache silent = settled.answered(Map.of(), false, NOW.plusSeconds(20));
+
+        assertThat(silent.instances()).isEqualTo(settled.instances());
+        assertThat(silent.next(DOCUMENT, NOW.plusSeconds(20), VERIFY))
+                .as("asked again soon")
+                .isEqualTo(NOW.plusSeconds(25));
+        assertThat(silent.answered(Map.of(), false, NOW.plusSeconds(31)).reports())
+                .as("what is older than Redis would keep it")
+                .isEmpty();
+        assertThat(settled.answered(Map.of(ONE, Map.of()), true, NOW.plusSeconds(20))
+                        .reports())
+                .as("a Redis that answers is believed")
+                .isEmpty();
+    }
+
+    @Test
+    void theNewestReportOfAnInstanceCountsAndAllIsWellUntilTheNextLook() {
+        assertThat(settled.reports().get("a").generation()).isEqualTo(3);
+        assertThat(settled.next(DOCUMENT, NOW, VERIFY)).isEqualTo(NOW.plus(VERIFY));
+    }
+
+    @Test
+    void aPodThatDoesNotReportIsAskedForAgainAndIsNewOnlyForAMoment() {
+        InstanceReportCache missing = settled.without(List.of("b"));
+
+        assertThat(missing.isFresh(NOW.plusSeconds(1))).isTrue();
+        assertThat(missing.next(DOCUMENT, NOW, VERIFY)).isEqualTo(NOW.plusSeconds(5));
+        InstanceReportCache later =
+                missing.answered(Map.of(), true, NOW.plusSeconds(5)).without(List.of("b"));
+        assertThat(later.isFresh(NOW.plusSeconds(5))).isFalse();
+        assertThat(later.without(List.of()).silentSince()).isNull();
+    }
+
+    private static String report(long generation) {
+        return new InstanceReport("a", generation, DOCUMENT.revision(), null, Map.of(), Map.of()).write();
+    }
+}

@@ -1,0 +1,135 @@
+package io.redtier.operator.policy.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.EmptiedStatus;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.PolicyWorld;
+import io.redtier.operator.policy.PolicyWorldExtension;
+import io.redtier.operator.status.Conditions;
+import io.redtier.runtime.Cache;
+import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kubectl annotate cpol catalog redtier.io/empty=...}, and what an app that runs sees of it. */
+@ExtendWith(PolicyWorldExtension.class)
+class CachePurgeMockTest {
+
+    private static final String NAMESPACE = "emptied";
+
+    private final PolicyWorld world;
+    private final AtomicInteger origin = new AtomicInteger();
+
+    @TempDir
+    Path binding;
+
+    CachePurgeMockTest(PolicyWorld world) {
+        this.world = world;
+    }
+
+    @Test
+    void anAnnotationEmptiesAllCachesOrOneAndTheStatusConfirmsIt() throws IOException {
+        world.objects().shop(NAMESPACE);
+        world.objects()
+                .cachePolicy(
+                        NAMESPACE,
+                        "catalog",
+                        "{name: redis}",
+                        "emptied:",
+                        "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}}, prices: {ttl: 1h}}");
+        try (Redtier app = app(world.published(NAMESPACE))) {
+            Cache<Integer> products = app.cache("products", Integer.class);
+            Cache<Integer> prices = app.cache("prices", Integer.class);
+            assertThat(List.of(read(products), read(prices), read(products), read(prices)))
+                    .containsExactly(1, 2, 1, 2);
+
+            annotate("1791024000");
+            EmptiedStatus all = emptied("1791024000");
+            assertThat(all.getCaches()).containsExactly("prices", "products");
+            assertThat(all.getTime()).isNotBlank();
+            world.event(NAMESPACE, "catalog", "CachesEmptied", "prices, products");
+            world.eventually(
+                    "products are loaded anew", () -> assertThat(read(products)).isGreaterThan(2));
+            world.eventually(
+                    "prices are loaded anew", () -> assertThat(read(prices)).isGreaterThan(2));
+
+            int price = read(prices);
+            int product = read(products);
+            annotate("pricse/1791024001");
+            assertThat(world.condition(NAMESPACE, "catalog", "CachesNotEmptied", "UnknownCache"))
+                    .endsWith("redtier.io/empty=prices/$(date +%s)")
+                    .hasSizeLessThanOrEqualTo(200);
+            annotate("prices/1791024001");
+            assertThat(emptied("prices/1791024001").getCaches()).containsExactly("prices");
+            world.eventually(
+                    "prices are loaded anew", () -> assertThat(read(prices)).isGreaterThan(price));
+            assertThat(read(products)).as("the others stay").isEqualTo(product);
+            assertThat(Conditions.find(status().getConditions(), "CachesNotEmptied"))
+                    .isEmpty();
+        }
+    }
+
+    /** One with a near cache, which reaches Redis without the names that a Kubernetes cluster has. */
+    private Redtier app(PolicyDocument document) throws IOException {
+        ClusterEntry redis = document.clusters().values().iterator().next();
+        Files.writeString(binding.resolve(redis.bindingPath() + "password"), PolicyWorld.PASSWORD);
+        return Redtier.builder()
+                .document(PolicyDocument.of(
+                        new Workload(NAMESPACE, "Deployment", "app"),
+                        Map.of(
+                                document.clusters().keySet().iterator().next(),
+                                new ClusterEntry(
+                                        ClusterEntry.Mode.Standalone,
+                                        List.of(world.redis().host() + ":6379"),
+                                        null,
+                                        false,
+                                        redis.bindingPath())),
+                        document.caches(),
+                        Map.of(),
+                        Map.of()))
+                .bindingDirectory(binding)
+                .build();
+    }
+
+    private int read(Cache<Integer> cache) {
+        return cache.get("42", id -> origin.incrementAndGet()).value();
+    }
+
+    private void annotate(String value) {
+        world.edit(
+                world.client()
+                        .resources(CachePolicy.class)
+                        .inNamespace(NAMESPACE)
+                        .withName("catalog"),
+                policy -> policy.getMetadata().setAnnotations(Map.of("redtier.io/empty", value)));
+    }
+
+    private EmptiedStatus emptied(String request) {
+        world.eventually("the status confirms " + request, () -> assertThat(status().getEmptied())
+                .isNotNull()
+                .extracting(EmptiedStatus::getRequest)
+                .isEqualTo(request));
+        return status().getEmptied();
+    }
+
+    private PolicyStatus status() {
+        return world.client()
+                .resources(CachePolicy.class)
+                .inNamespace(NAMESPACE)
+                .withName("catalog")
+                .get()
+                .getStatus();
+    }
+}

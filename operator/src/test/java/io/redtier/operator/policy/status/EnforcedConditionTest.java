@@ -1,0 +1,106 @@
+package io.redtier.operator.policy.status;
+
+import static io.redtier.operator.policy.status.PolicyStatusSamples.ACCEPTED;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.CATALOG;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.CONFLICTED;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.LATER;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.REVISION;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.STORE;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.assertCondition;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.publication;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.reports;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.runs;
+import static io.redtier.operator.policy.status.PolicyStatusSamples.status;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.runtime.document.InstanceReport;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The condition Enforced: what instances report. */
+class EnforcedConditionTest {
+
+    @Test
+    void isEnforcedWhenAllInstancesRunTheRevision() {
+        PolicyStatus status = status(publication(CATALOG, ACCEPTED, InForce.CURRENT)
+                .with(reports(runs("a", 3), runs("b", 3)), false, LATER));
+
+        assertCondition(
+                status,
+                "Enforced",
+                "True",
+                "Enforced",
+                "in force in all 2 instances of Deployment shop/catalog (revision " + REVISION + ")");
+        assertThat(status.getInstances().getSummary()).isEqualTo("2/2");
+    }
+
+    @Test
+    void namesInstancesThatLagAndWhy() {
+        PolicyStatus status = status(publication(CATALOG, ACCEPTED, InForce.CURRENT)
+                .with(
+                        reports(
+                                runs("c", 3),
+                                new InstanceReport("b", 2, "old", "limits.x: no", Map.of(), Map.of()),
+                                new InstanceReport("a", 0, "", null, Map.of(), Map.of())),
+                        false,
+                        LATER));
+
+        assertCondition(
+                status,
+                "Enforced",
+                "False",
+                "NotYetLoaded",
+                "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
+                        + ") have loaded it: a runs nothing; b runs generation 2, it refuses a document: limits.x: no");
+        assertThat(status.getInstances().getLoaded()).isEqualTo(1);
+        assertThat(status.getInstances().getTotal()).isEqualTo(3);
+    }
+
+    @Test
+    void anEarlierVersionInForceIsNotThisOneEnforced() {
+        assertCondition(
+                status(publication(CATALOG, CONFLICTED, InForce.EARLIER).with(reports(runs("a", 3)), false, LATER)),
+                "Enforced",
+                "False",
+                "NotAccepted",
+                "an earlier version of this policy is in force for Deployment shop/catalog; the condition Accepted says"
+                        + " why not this one");
+    }
+
+    @Test
+    void isNotEnforcedWhileItIsRefusedForAWorkload() {
+        PolicyStatus status = status(
+                publication(CATALOG, ACCEPTED, InForce.CURRENT).with(reports(runs("a", 3)), false, LATER),
+                publication(STORE, CONFLICTED, InForce.NOTHING).with(reports(runs("b", 3)), false, LATER));
+
+        assertCondition(
+                status,
+                "Enforced",
+                "False",
+                "NotAccepted",
+                "nothing of this policy is in force for StatefulSet shop/a-store; the condition Accepted says why");
+        assertThat(status.getInstances().getSummary())
+                .as("those that are to run it")
+                .isEqualTo("1/1");
+    }
+
+    @Test
+    void isNotEnforcedWhileAReadyPodDoesNotReport() {
+        PolicyStatus status = status(publication(CATALOG, ACCEPTED, InForce.CURRENT)
+                .with(new Instances(List.of(runs("a", 3)), List.of("b", "c")), false, LATER));
+
+        assertCondition(
+                status,
+                "Enforced",
+                "False",
+                "NotYetLoaded",
+                "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
+                        + ") have loaded it: no word of b, c (ready, but without a document yet, cut off from Redis, or"
+                        + " without Redtier)");
+        assertThat(status.getInstances().getSummary()).isEqualTo("1/3");
+    }
+}

@@ -1,0 +1,102 @@
+package io.redtier.operator.policy.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.ConditionDetail;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.rules.Acceptance;
+import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.EmptyRequest;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.Policy.ClusterUse;
+import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.operator.policy.rules.Resolution.Decision;
+import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.operator.status.Conditions;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A policy with its publications and reports, and the status that follows from them. */
+public final class PolicyStatusSamples {
+
+    public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+    static final Duration LATER = Duration.ofMinutes(1);
+    public static final ClusterId CLUSTER = new ClusterId("shop", "shop");
+    public static final Workload CATALOG = new Workload("shop", "Deployment", "catalog");
+    public static final Workload STORE = new Workload("shop", "StatefulSet", "a-store");
+    public static final Policy POLICY = new Policy(
+            new PolicyId(PolicyKind.CACHE, "shop", "catalog"),
+            "uid",
+            5,
+            NOW,
+            false,
+            List.of(CATALOG, STORE),
+            Map.of(),
+            true,
+            "catalog:",
+            List.of(new ClusterUse("spec.clusterRef", CLUSTER, Purpose.DEFAULT)),
+            PolicyPart.EMPTY,
+            Reason.ACCEPTED,
+            List.of(),
+            List.of(),
+            false,
+            EmptyRequest.NONE);
+    static final String REVISION = document(CATALOG).revision();
+    static final Acceptance ACCEPTED = Acceptance.accepted(List.of());
+    static final Acceptance CONFLICTED = Acceptance.rejected(Reason.CONFLICTED, "spec.caches.x: taken");
+
+    private PolicyStatusSamples() {}
+
+    static Instances reports(InstanceReport... reports) {
+        return new Instances(List.of(reports), List.of());
+    }
+
+    static InstanceReport runs(String instance, long generation) {
+        return new InstanceReport(instance, generation, REVISION, null, Map.of(), Map.of());
+    }
+
+    static PolicyStatus status(PublishResult... publishResults) {
+        return PolicyStatuses.of(POLICY, List.of(publishResults), Map.of(), List.of(), null, NOW);
+    }
+
+    static PublishResult publication(Workload workload, Acceptance acceptance, InForce inForce) {
+        return new PublishResult(
+                workload,
+                Map.of(POLICY.id(), new Decision(acceptance, inForce)),
+                Optional.of(document(workload)),
+                Map.of(),
+                Optional.empty());
+    }
+
+    static PolicyDocument document(Workload workload) {
+        return PolicyDocument.of(workload, Map.of(), Map.of(), Map.of(), Map.of())
+                .withGeneration(3);
+    }
+
+    static void assertCondition(PolicyStatus status, String type, String value, String reason, String message) {
+        Condition condition = Conditions.find(status.getConditions(), type).orElseThrow();
+        assertThat(condition.getStatus()).isEqualTo(value);
+        assertThat(condition.getReason()).isEqualTo(reason);
+        String whole = Stream.ofNullable(status.getDetails())
+                .flatMap(List::stream)
+                .filter(detail -> detail.getType().equals(type))
+                .map(ConditionDetail::getMessage)
+                .findFirst()
+                .orElse(condition.getMessage());
+        assertThat(whole).isEqualTo(message);
+    }
+}

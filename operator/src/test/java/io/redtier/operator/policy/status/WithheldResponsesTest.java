@@ -1,0 +1,99 @@
+package io.redtier.operator.policy.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.rules.Acceptance;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyReader;
+import io.redtier.operator.policy.rules.Resolution.Decision;
+import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.operator.status.Conditions;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.InstanceReport.CacheCounts;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WithheldResponsesTest {
+
+    private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Workload HELLO = new Workload("shop", "Deployment", "hello");
+    private static final String UNDECIDED = "{paths: [\"/**\"]}";
+
+    private static Policy policy(String http) {
+        return PolicyReader.read(Serialization.unmarshal("""
+                metadata: {namespace: shop, name: hello, uid: u}
+                spec:
+                  clusterRef: {name: shop}
+                  targetRefs: [{kind: Deployment, name: hello}]
+                  keyPrefix: "hello:"
+                  caches:
+                    pages: {ttl: 1m, http: %s}
+                    products: {ttl: 1m}
+                """.formatted(http), CachePolicy.class));
+    }
+
+    /** @param withheld in the last minute, by the cache of pages */
+    private static PolicyStatus status(Policy policy, long withheld, PolicyStatus before) {
+        assertThat(policy.errors()).isEmpty();
+        PolicyDocument document = PolicyDocument.of(
+                        HELLO, Map.of(), policy.part().caches(), Map.of(), Map.of())
+                .withGeneration(1);
+        InstanceReport report = new InstanceReport(
+                "one",
+                1,
+                document.revision(),
+                null,
+                Map.of("pages", new CacheCounts(1, 1, 1, 0, withheld), "products", new CacheCounts(1, 1, 1, 0, 5)),
+                Map.of());
+        PublishResult result = new PublishResult(
+                        HELLO,
+                        Map.of(policy.id(), new Decision(Acceptance.accepted(List.of()), InForce.CURRENT)),
+                        Optional.of(document),
+                        Map.of(),
+                        Optional.empty())
+                .with(new Instances(List.of(report), List.of()), false, Duration.ofMinutes(1));
+        return PolicyStatuses.of(policy, List.of(result), Map.of(), List.of(), before, NOW);
+    }
+
+    private static Optional<Condition> condition(PolicyStatus status) {
+        return Conditions.find(status.getConditions(), "ResponsesNotCached");
+    }
+
+    @Test
+    void saysWhatIsNotCachedFromWhenItHappensUntilThePolicyDecides() {
+        PolicyStatus quiet = status(policy(UNDECIDED), 0, null);
+        assertThat(condition(quiet)).isEmpty();
+
+        PolicyStatus warned = status(policy(UNDECIDED), 3, quiet);
+        assertThat(condition(warned)).hasValueSatisfying(condition -> {
+            assertThat(condition.getStatus()).isEqualTo("True");
+            assertThat(condition.getReason()).isEqualTo("NotMarkedByApp");
+            assertThat(condition.getMessage())
+                    .contains("Cache-Control: public", "write All in spec.caches.pages.http.cacheMode;");
+        });
+        assertThat(Conditions.find(warned.getConditions(), "Accepted")
+                        .orElseThrow()
+                        .getStatus())
+                .isEqualTo("True");
+        assertThat(condition(status(policy(UNDECIDED), 0, warned)))
+                .as("it does not come and go with the requests")
+                .isEqualTo(condition(warned));
+
+        for (String mode : List.of("OriginHeaders", "Anonymous", "All")) {
+            Policy decided = policy("{paths: [\"/**\"], cacheMode: " + mode + "}");
+            assertThat(condition(status(decided, 3, warned))).as(mode).isEmpty();
+        }
+    }
+}
