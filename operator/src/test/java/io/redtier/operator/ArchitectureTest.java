@@ -6,12 +6,20 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** The boundaries inside the operator; those of the policies have a test of their own. */
 @AnalyzeClasses(packages = "io.redtier.operator", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -44,9 +52,12 @@ class ArchitectureTest {
                     .and(not(describe("primitive", JavaClass::isPrimitive))));
 
     @ArchTest
-    static final ArchRule ONE_PACKAGE_TALKS_TO_THE_NODES_OF_A_REDISCLUSTER = noClasses()
+    static final ArchRule ONLY_THE_REDIS_AND_USERS_PACKAGES_SEND_COMMANDS = noClasses()
             .that()
-            .resideInAnyPackage("io.redtier.operator.rediscluster", "io.redtier.operator.rediscluster.resources")
+            .resideInAPackage("io.redtier.operator.rediscluster..")
+            .and()
+            .resideOutsideOfPackages(
+                    "io.redtier.operator.rediscluster.redis..", "io.redtier.operator.rediscluster.users")
             .should()
             .dependOnClassesThat()
             .haveNameMatching("redis\\.clients\\.jedis\\.[A-Z]\\w*"); // its exceptions are for everybody
@@ -64,6 +75,35 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.redtier.operator.policy..");
+
+    @ArchTest
+    static final ArchRule FEATURES_DO_NOT_DEPEND_ON_THEIR_RECONCILER = noClasses()
+            .that()
+            .resideInAnyPackage("io.redtier.operator.rediscluster.*..", "io.redtier.operator.policy.*..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.redtier.operator.rediscluster", "io.redtier.operator.policy");
+
+    @ArchTest
+    static final ArchRule ONLY_THE_RECONCILER_USES_THE_STATUS_PACKAGE = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.redtier.operator.rediscluster", "io.redtier.operator.rediscluster.status")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.redtier.operator.rediscluster.status");
+
+    @ArchTest
+    static void packagesAreSmallAndDescribed(JavaClasses classes) {
+        Map<String, List<String>> byPackage = classes.stream()
+                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().contains("_"))
+                .filter(type -> type.getPackageName().matches("io\\.redtier\\.operator\\..*"))
+                .collect(groupingBy(JavaClass::getPackageName, mapping(JavaClass::getSimpleName, toList())));
+        assertThat(byPackage).isNotEmpty().allSatisfy((name, types) -> {
+            assertThat(types).as(name).hasSizeLessThanOrEqualTo(30);
+            assertThat(Path.of("src/main/java", name.replace('.', '/'), "package-info.java"))
+                    .exists();
+        });
+    }
 
     @ArchTest
     static final ArchRule STATUS_KNOWS_NO_KIND = noClasses()

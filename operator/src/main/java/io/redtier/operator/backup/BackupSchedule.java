@@ -13,6 +13,8 @@ import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.LastBackupStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.schedule.CronSchedule;
 import io.redtier.operator.status.ServerRefusal;
@@ -23,9 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates the RedisBackups that are due, and says whether there is a good one. Thread-safe. */
 public final class BackupSchedule {
@@ -40,7 +40,7 @@ public final class BackupSchedule {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
 
     private final Clock clock;
-    private final Map<String, Look> looks = new ConcurrentHashMap<>();
+    private final Slot<Look> looks;
 
     private record Look(Long generation, Instant at, Report report) {}
 
@@ -54,7 +54,8 @@ public final class BackupSchedule {
         private static final Report NONE = new Report(Optional.empty(), null, null);
     }
 
-    public BackupSchedule(Clock clock) {
+    public BackupSchedule(ClusterMemory memory, Clock clock) {
+        this.looks = memory.slot();
         this.clock = clock;
     }
 
@@ -156,10 +157,5 @@ public final class BackupSchedule {
         last.setKeys(backup.getStatus().getKeys());
         last.setSize(backup.getStatus().getSize());
         return last;
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        looks.remove(cluster.getMetadata().getUid());
     }
 }

@@ -4,8 +4,9 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.backup.BackupSchedule;
 import io.redtier.operator.backup.RestoreReconciler;
+import io.redtier.operator.backup.RestoreReconciler.Restored;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.observation.ClusterState;
-import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
 import io.redtier.operator.webhook.InjectionSettings;
 import java.time.Clock;
 
@@ -16,18 +17,15 @@ final class BackupStep {
     private final RestoreReconciler restoring;
 
     /** @param images where the program comes from that stores backups and gives them back */
-    BackupStep(InjectionSettings images, Clock clock) {
-        this.schedule = new BackupSchedule(clock);
+    BackupStep(ClusterMemory memory, InjectionSettings images, Clock clock) {
+        this.schedule = new BackupSchedule(memory, clock);
         this.restoring = new RestoreReconciler(images, clock);
     }
 
-    /** @return {@code more} with what there is of backups */
-    StatusContext apply(RedisCluster cluster, ClusterState state, StatusContext more, Context<RedisCluster> context) {
-        return more.with(schedule.apply(cluster, context.getClient()), restoring.apply(cluster, state, context));
-    }
+    /** What the status says about scheduled backups and about the restore. */
+    record Report(BackupSchedule.Report schedule, Restored restore) {}
 
-    /** To be called when a RedisCluster is deleted. */
-    void forget(RedisCluster cluster) {
-        schedule.forget(cluster);
+    Report apply(RedisCluster cluster, ClusterState state, Context<RedisCluster> context) {
+        return new Report(schedule.apply(cluster, context.getClient()), restoring.apply(cluster, state, context));
     }
 }

@@ -56,17 +56,17 @@ final class PlanStep {
             RedisCluster cluster,
             ClusterState state,
             Observed observed,
-            StatusContext more,
+            StatusContext details,
             List<Step> relabelled,
             Context<RedisCluster> context) {
         Optional<BlockingError> missing = ClientAccess.missing(
-                cluster, context.getSecondaryResources(Service.class), more.bound(), state.error());
+                cluster, context.getSecondaryResources(Service.class), details.bound(), state.error());
         List<Step> planned = state.plan().steps();
         ClusterState before = state.with(
                 Optional.empty(), missing.or(() -> ClientAccess.wrongEndpoint(cluster, planned, relabelled)));
         Outcome outcome = Outcome.nothing();
         if (!ClusterSpec.isPaused(cluster)) {
-            report.announce(cluster, before, more, context);
+            report.announce(cluster, before, details, context);
             outcome = execution.execute(
                     state.plan(), cluster.getMetadata().getNamespace(), observed.credentials(), relabelled);
         }

@@ -18,8 +18,7 @@ import io.redtier.operator.leaderelection.LeadershipAware;
 import io.redtier.operator.rediscluster.PlanStep.Executed;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
-import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
-import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
+import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.execution.LongScripts;
@@ -33,6 +32,8 @@ import io.redtier.operator.rediscluster.externalaccess.ExternalGateway;
 import io.redtier.operator.rediscluster.externalaccess.ExternalNetworkPolicy;
 import io.redtier.operator.rediscluster.externalaccess.ExternalSecret;
 import io.redtier.operator.rediscluster.externalaccess.ExternalService;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
@@ -70,10 +71,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Reconciles a RedisCluster: observe its nodes, configure them, apply its objects, execute the plan, report. */
@@ -184,7 +182,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private final AccessStep access;
     private final BackupStep backups;
     private final AutoscalingStep autoscaling;
-    private final MinorUpgradeStep updates;
+    private final MinorUpgradeStep upgrades;
     private final RolloutStep rollout;
     private final PlanStep plan;
     private final StatusReport report;
@@ -194,12 +192,11 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private final RedisClusterSettings settings;
     private final ReconciliationPace pace;
     private final Clock clock;
-    /** Those whose nodes this operator has observed since it acts. */
-    private final Set<String> observed = ConcurrentHashMap.newKeySet();
-    /** Makes each part forget a deleted RedisCluster. */
-    private final List<Consumer<RedisCluster>> forgetting;
+    /** Set once this process has observed the nodes of a RedisCluster as the leader. */
+    private final Slot<Boolean> hasObserved;
 
     public RedisClusterReconciler(
+            ClusterMemory memory,
             TopologyObserver observer,
             PlanExecution execution,
             ReferencedSecrets secrets,
@@ -221,13 +218,13 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.report = report;
         this.certificates = certificates;
         this.shares = new NamespaceShares(threads);
-        PeakMeter peaks = new PeakMeter(clock);
-        PodTemplateCheck podTemplates = new PodTemplateCheck(clock, settings.usersResync());
+        PeakMeter peaks = new PeakMeter(memory, clock);
+        PodTemplateCheck podTemplates = new PodTemplateCheck(memory, clock, settings.usersResync());
         this.observation = new ObservationStep(
                 observer, execution, secrets, podTemplates, users, certificates, peaks, clock, settings.fileRefresh());
         this.config = new ConfigStep(liveConfig, observation, ImageSource.of(operator));
-        this.resources = new ResourceStep(clock, settings.progressDeadline());
-        PodMonitors monitors = new PodMonitors(operator.monitoring().labelMap(), clock, settings.usersResync());
+        this.resources = new ResourceStep(memory, clock, settings.progressDeadline());
+        PodMonitors monitors = new PodMonitors(memory, operator.monitoring().labelMap(), clock, settings.usersResync());
         this.access = new AccessStep(
                 users,
                 scripts,
@@ -235,34 +232,17 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 new CertificateObservation(certificates, served, loaded, clock),
                 monitors,
                 settings.fileRefresh());
-        this.backups = new BackupStep(images, clock);
-        this.autoscaling = new AutoscalingStep(clock, peaks);
-        this.updates = new MinorUpgradeStep(clock, operator.lease().namespace());
-        this.rollout = new RolloutStep(clock, settings.progressDeadline());
+        this.backups = new BackupStep(memory, images, clock);
+        this.autoscaling = new AutoscalingStep(memory, clock, peaks);
+        this.upgrades = new MinorUpgradeStep(clock, operator.lease().namespace());
+        this.rollout = new RolloutStep(memory, clock, settings.progressDeadline());
         this.plan = new PlanStep(execution, report);
-        this.sentinels = new SentinelEventSource(connections, new PromotionLabels(observer, execution), this::forget);
-        this.forgetting = List.of(
-                report::forget,
-                secrets::forget,
-                users::forget,
-                certificates::forget,
-                cluster -> served.forget(cluster.getMetadata().getUid()),
-                cluster -> loaded.forget(cluster.getMetadata().getUid()),
-                scripts::forget,
-                podTemplates::forget,
-                monitors::forget,
-                backups::forget,
-                autoscaling::forget,
-                rollout::forget,
-                cluster -> observer.forget(cluster.getMetadata().getUid()),
-                cluster -> liveConfig.forget(cluster.getMetadata().getUid()),
-                cluster -> execution.forget(cluster.getMetadata().getUid()),
-                cluster -> resources.forget(cluster.getMetadata().getUid()),
-                cluster -> observed.remove(cluster.getMetadata().getUid()));
-    }
-
-    private void forget(RedisCluster cluster) {
-        forgetting.forEach(part -> part.accept(cluster));
+        this.sentinels = new SentinelEventSource(connections, new PromotionLabels(observer, execution), deleted -> {
+            memory.drop(deleted.getMetadata().getUid());
+            observer.disconnect(deleted.getMetadata().getUid());
+            report.removeMetrics(deleted);
+        });
+        this.hasObserved = memory.slot();
     }
 
     @Override
@@ -272,39 +252,49 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     }
 
     private UpdateControl<RedisCluster> steps(RedisCluster cluster, Context<RedisCluster> context) {
-        if (ClusterSpec.isPaused(cluster)) {
-            sentinels.followNobody(cluster);
-        }
-        Optional<String> version = MinorUpgradeStep.begin(cluster);
-        AutoscalingStep.begin(cluster, context);
-        Maintenance maintenance =
-                MaintenanceStep.begin(cluster, certificates.firstExpiry(cluster), clock.instant(), context);
-        Observed first = observation.observe(cluster, maintenance.window(), context);
-        observed.add(cluster.getMetadata().getUid());
-        List<Step> relabelled = plan.followPrimary(cluster, first, context);
-        Observed seen = config.apply(cluster, first, context);
-        Optional<BlockingError> error = resources.apply(cluster, seen, maintenance.window(), context);
-        ClusterState state = rollout.apply(cluster, seen, error, maintenance, context);
-        StatusContext more = backups.apply(
-                        cluster, state, access.apply(cluster, seen, state, maintenance.window(), context), context)
-                .with(
-                        autoscaling.apply(cluster, seen, state, context),
-                        updates.apply(cluster, version, state, maintenance.window(), context));
-        Executed executed = plan.execute(cluster, state, seen, more, relabelled, context);
+        sentinels.stopFollowingIfPaused(cluster);
+        EffectiveSpec spec =
+                EffectiveSpec.resolve(cluster, certificates.firstExpiry(cluster), clock.instant(), context);
+        spec.applyTo(cluster);
+
+        Observed observed = observation.observe(cluster, spec.window(), context);
+        hasObserved.put(cluster.getMetadata().getUid(), true);
+        List<Step> relabeled = plan.followPrimary(cluster, observed, context);
+        Observed configured = config.apply(cluster, observed, context);
+        Optional<BlockingError> error = resources.apply(cluster, configured, spec.window(), context);
+        ClusterState state = rollout.apply(cluster, configured, error, spec.maintenance(), context);
+
+        StatusContext accessible = access.apply(cluster, configured, state, spec.window(), context);
+        BackupStep.Report backedUp = backups.apply(cluster, state, context);
+        AutoscalingStep.Report scaled = autoscaling.apply(cluster, configured, state, context);
+        MinorUpgradeStep.Report upgraded =
+                upgrades.apply(cluster, spec.requestedVersion(), state, spec.window(), context);
+        StatusContext details =
+                accessible.with(backedUp.schedule(), backedUp.restore()).with(scaled, upgraded);
+
+        Executed executed = plan.execute(cluster, state, configured, details, relabeled, context);
+        listenToSentinels(cluster, configured, state);
+        return conclude(cluster, configured, executed, details, context);
+    }
+
+    private void listenToSentinels(RedisCluster cluster, Observed observed, ClusterState state) {
         if (ClusterSpec.hasSentinels(cluster)) {
             sentinels.listen(
                     cluster,
-                    seen.credentials(),
+                    observed.credentials(),
                     state.observation().sentinels(),
-                    ClusterSpec.isPaused(cluster) ? List.of() : seen.nodes().nodes());
+                    ClusterSpec.isPaused(cluster) ? List.of() : observed.nodes().nodes());
         }
-        return conclude(cluster, seen, executed, more, context);
     }
 
     private UpdateControl<RedisCluster> conclude(
-            RedisCluster cluster, Observed seen, Executed executed, StatusContext more, Context<RedisCluster> context) {
-        List<Step> done = seen.configured().with(executed.outcome().done()).done();
-        UpdateControl<RedisCluster> control = report.conclude(cluster, executed.state(), done, more)
+            RedisCluster cluster,
+            Observed observed,
+            Executed executed,
+            StatusContext details,
+            Context<RedisCluster> context) {
+        List<Step> done = observed.configured().with(executed.outcome().done()).done();
+        UpdateControl<RedisCluster> control = report.conclude(cluster, executed.state(), done, details)
                 .rescheduleAfter(executed.outcome().goesOn() ? AT_ONCE : pace.next(executed.state()));
         if (context.getPrimaryCache().get(ResourceID.fromResource(cluster)).isEmpty()) {
             // Deleted meanwhile: what this look began anew would never be told to end.
@@ -320,7 +310,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     @Override
     public void reportUnobserved(RedisCluster cluster, Context<RedisCluster> context) {
-        if (!observed.contains(cluster.getMetadata().getUid())) {
+        if (!hasObserved.getOrDefault(cluster.getMetadata().getUid(), false)) {
             report.reportOutdated(cluster, "this operator has taken over and has much to look at", context);
         }
     }

@@ -6,6 +6,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
@@ -27,7 +29,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Applies the Kubernetes objects of a RedisCluster, and expands its volumes. Thread-safe. */
 public final class ResourceStep {
@@ -40,13 +41,13 @@ public final class ResourceStep {
     private final AppliedInputs applied;
 
     /** @param progressDeadline how long the first pod of a newer template may take to become ready */
-    ResourceStep(Clock clock, Duration progressDeadline) {
+    ResourceStep(ClusterMemory memory, Clock clock, Duration progressDeadline) {
         this.clock = clock;
         this.progressDeadline = progressDeadline;
-        this.volumes = new VolumeExpansion(clock);
+        this.volumes = new VolumeExpansion(memory, clock);
         this.notes = new VolumeAnnotations(clock);
-        this.loads = new LoadingPods(clock);
-        this.applied = new AppliedInputs(clock);
+        this.loads = new LoadingPods(memory, clock);
+        this.applied = new AppliedInputs(memory, clock);
     }
 
     /**
@@ -104,13 +105,6 @@ public final class ResourceStep {
                         clock.instant());
     }
 
-    /** To be called when a RedisCluster is deleted. */
-    void forget(String clusterUid) {
-        volumes.forget(clusterUid);
-        loads.forget(clusterUid);
-        applied.forget(clusterUid);
-    }
-
     /**
      * Pods that were loading their data, which may take any time, by UID of their RedisCluster. Their deadline to become
      * ready counts only from then on. Losing this costs a pod that time, if it has just finished loading. Thread-safe.
@@ -118,9 +112,10 @@ public final class ResourceStep {
     public static final class LoadingPods {
 
         private final Clock clock;
-        private final Map<String, Map<String, Instant>> seen = new ConcurrentHashMap<>();
+        private final Slot<Map<String, Instant>> seen;
 
-        public LoadingPods(Clock clock) {
+        public LoadingPods(ClusterMemory memory, Clock clock) {
+            this.seen = memory.slot();
             this.clock = clock;
         }
 
@@ -140,11 +135,6 @@ public final class ResourceStep {
                 seen.put(clusterUid, last);
             }
             return Set.copyOf(last.keySet());
-        }
-
-        /** To be called when a RedisCluster is deleted. */
-        void forget(String clusterUid) {
-            seen.remove(clusterUid);
         }
     }
 }

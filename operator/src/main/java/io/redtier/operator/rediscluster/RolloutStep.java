@@ -4,6 +4,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
@@ -23,10 +24,10 @@ final class RolloutStep {
     private final SpreadStep spread;
 
     /** @param progressDeadline how long a pod may take to serve */
-    RolloutStep(Clock clock, Duration progressDeadline) {
+    RolloutStep(ClusterMemory memory, Clock clock, Duration progressDeadline) {
         this.clock = clock;
         this.progressDeadline = progressDeadline;
-        this.spread = new SpreadStep(clock);
+        this.spread = new SpreadStep(memory, clock);
     }
 
     ClusterState apply(
@@ -50,10 +51,5 @@ final class RolloutStep {
                         .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods()))
                         .orElse(state)
                 : state;
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    void forget(RedisCluster cluster) {
-        spread.forget(cluster);
     }
 }

@@ -35,6 +35,15 @@ class PolicyArchitectureTest {
             .resideInAPackage("io.redtier.operator.rediscluster..");
 
     @ArchTest
+    static final ArchRule THE_MODEL_DEPENDS_ON_NO_OTHER_FEATURE = noClasses()
+            .that()
+            .resideInAPackage("io.redtier.operator.policy.model")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "..policy.publish", "..policy.watch", "..policy.redis", "..policy.status", "..policy.instances");
+
+    @ArchTest
     static final ArchRule ONE_CLASS_TALKS_TO_REDIS = noClasses()
             .that()
             .resideInAPackage("io.redtier.operator.policy..")

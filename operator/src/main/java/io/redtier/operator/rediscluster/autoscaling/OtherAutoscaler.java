@@ -3,12 +3,12 @@ package io.redtier.operator.rediscluster.autoscaling;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Looks for a HorizontalPodAutoscaler that scales a RedisCluster, once a minute. Thread-safe. */
 public final class OtherAutoscaler {
@@ -16,11 +16,12 @@ public final class OtherAutoscaler {
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
 
     private final Clock clock;
-    private final Map<String, Look> looks = new ConcurrentHashMap<>();
+    private final Slot<Look> looks;
 
     private record Look(Instant at, Optional<String> found) {}
 
-    public OtherAutoscaler(Clock clock) {
+    public OtherAutoscaler(ClusterMemory memory, Clock clock) {
+        this.looks = memory.slot();
         this.clock = clock;
     }
 
@@ -57,10 +58,5 @@ public final class OtherAutoscaler {
         } catch (KubernetesClientException e) {
             return last == null ? Optional.empty() : last.found(); // the next look will tell
         }
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        looks.remove(clusterUid);
     }
 }

@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster.autoscaling;
 
 import io.redtier.crds.rediscluster.PeakStatus;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps the highest loads of each day, of what nodes say once a minute. Thread-safe. */
 public final class PeakMeter {
@@ -25,11 +26,12 @@ public final class PeakMeter {
     private static final double AT_REST = 2.5;
 
     private final Clock clock;
-    private final Map<String, Look> looks = new ConcurrentHashMap<>();
+    private final Slot<Look> looks;
 
     private record Look(Instant at, Map<String, NodeLoad> nodes) {}
 
-    public PeakMeter(Clock clock) {
+    public PeakMeter(ClusterMemory memory, Clock clock) {
+        this.looks = memory.slot();
         this.clock = clock;
     }
 
@@ -87,10 +89,5 @@ public final class PeakMeter {
 
     private static int rounded(double percent) {
         return UNIT * (int) Math.ceil(Math.max(0, percent) / UNIT);
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        looks.remove(clusterUid);
     }
 }

@@ -22,6 +22,8 @@ import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.autoscaling.OtherAutoscaler;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.autoscaling.RightSize;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
@@ -36,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,41 +55,51 @@ public final class AutoscalingStep {
     private final Clock clock;
     private final OtherAutoscaler others;
     private final PeakMeter peaks;
-    private final Map<String, Meters> meters = new ConcurrentHashMap<>();
+    private final Slot<Meters> meters;
 
     /** Of one RedisCluster, which is reconciled by one thread at a time. */
     private record Meters(LoadMeter shards, LoadMeter replicas) {}
 
     /** @param peaks says when nodes are asked for their load, too */
-    public AutoscalingStep(Clock clock, PeakMeter peaks) {
+    public AutoscalingStep(ClusterMemory memory, Clock clock, PeakMeter peaks) {
+        this.meters = memory.slot();
         this.clock = clock;
         this.peaks = peaks;
-        this.others = new OtherAutoscaler(clock);
+        this.others = new OtherAutoscaler(memory, clock);
     }
 
     /** What the status says. */
     public record Report(AutoscalingStatus status, SizingStatus sizing, Optional<StatusCondition> condition) {}
 
-    /** To be called first: {@code cluster} has the numbers that are in force afterwards. */
-    public static void begin(RedisCluster cluster, Context<RedisCluster> context) {
+    /** Returns the number of shards that autoscaling has chosen; empty if it does not scale shards. */
+    static Optional<Integer> shards(RedisCluster cluster, Context<RedisCluster> context) {
         AutoscalingSpec spec = cluster.getSpec().getAutoscaling();
-        if (!isOn(cluster)) {
-            return;
+        if (!isOn(cluster) || spec.getMaxShards() == null) {
+            return Optional.empty();
         }
-        Optional<AutoscalingStatus> decided =
-                Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getAutoscaling);
-        // Whoever restores a RedisCluster from its manifest has no status.
-        RedisCluster applied = AppliedTopology.inForce(cluster, context);
-        if (spec.getMaxShards() != null) {
-            int now = decided.map(AutoscalingStatus::getShards)
-                    .orElseGet(() -> applied.getSpec().getShards());
-            cluster.getSpec().setShards(within(now, minShards(spec), spec.getMaxShards()));
+        int now = decided(cluster)
+                .map(AutoscalingStatus::getShards)
+                .orElseGet(() ->
+                        AppliedTopology.inForce(cluster, context).getSpec().getShards());
+        return Optional.of(within(now, minShards(spec), spec.getMaxShards()));
+    }
+
+    /** Returns the number of replicas that autoscaling has chosen; empty if it does not scale replicas. */
+    static Optional<Integer> replicas(RedisCluster cluster, Context<RedisCluster> context) {
+        AutoscalingSpec spec = cluster.getSpec().getAutoscaling();
+        if (!isOn(cluster) || spec.getMaxReplicas() == null) {
+            return Optional.empty();
         }
-        if (spec.getMaxReplicas() != null) {
-            int now = decided.map(AutoscalingStatus::getReplicas)
-                    .orElseGet(() -> applied.getSpec().getReplicas());
-            cluster.getSpec().setReplicas(within(now, minReplicas(spec), spec.getMaxReplicas()));
-        }
+        int now = decided(cluster)
+                .map(AutoscalingStatus::getReplicas)
+                .orElseGet(() ->
+                        AppliedTopology.inForce(cluster, context).getSpec().getReplicas());
+        return Optional.of(within(now, minReplicas(spec), spec.getMaxReplicas()));
+    }
+
+    /** A RedisCluster that was restored from its manifest has no status; its applied topology counts instead. */
+    private static Optional<AutoscalingStatus> decided(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getAutoscaling);
     }
 
     /** Whether the operator decides how many nodes {@code cluster} has. */
@@ -257,12 +268,5 @@ public final class AutoscalingStep {
                 .collect(Collectors.toMap(
                         NodeView::uid,
                         node -> observed.config().readings().load(node.pod()).orElseThrow()));
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        meters.remove(cluster.getMetadata().getUid());
-        others.forget(cluster.getMetadata().getUid());
-        peaks.forget(cluster.getMetadata().getUid());
     }
 }

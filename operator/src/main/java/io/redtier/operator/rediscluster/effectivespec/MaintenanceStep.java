@@ -42,6 +42,12 @@ public final class MaintenanceStep {
      */
     public record Maintenance(MaintenanceWindow window, MaintenanceWindow topology, Optional<Deferred> shards) {
 
+        /** Returns the number of shards that is kept until the window opens; empty if no change of it waits. */
+        Optional<Integer> keptShards(RedisCluster cluster, Context<RedisCluster> context) {
+            return shards.map(waiting ->
+                    AppliedTopology.inForce(cluster, context).getSpec().getShards());
+        }
+
         /** What waits, beside steps that were planned already. */
         public List<Deferred> changes(RedisCluster cluster, Context<RedisCluster> context) {
             List<Deferred> all = new ArrayList<>(shards.stream().toList());
@@ -65,11 +71,11 @@ public final class MaintenanceStep {
     }
 
     /**
-     * To be called first: {@code cluster} has the spec that is in force afterwards.
+     * Returns what the maintenance window allows now.
      *
      * @param expiry when the first certificate expires that a pod presents; empty without TLS
      */
-    public static Maintenance begin(
+    static Maintenance resolve(
             RedisCluster cluster, Optional<Instant> expiry, Instant now, Context<RedisCluster> context) {
         MaintenanceWindow scheduled = MaintenanceWindow.of(cluster, now);
         MaintenanceWindow window =
@@ -83,7 +89,7 @@ public final class MaintenanceStep {
         }
         int asked = cluster.getSpec().getShards();
         int present = AppliedTopology.inForce(cluster, context).getSpec().getShards();
-        cluster.getSpec().setShards(present);
+
         return new Maintenance(
                 window,
                 topology,

@@ -53,25 +53,18 @@ public final class MinorUpgradeStep {
     /** What the status says. */
     public record Report(UpdateStatus status, Optional<StatusCondition> condition) {}
 
-    /**
-     * To be called first: {@code cluster} has the version that is in force afterwards.
-     *
-     * @return the version of the spec; empty where an image is given
-     */
-    public static Optional<String> begin(RedisCluster cluster) {
-        Optional<String> asked = Optional.ofNullable(cluster.getSpec().getVersion());
-        status(cluster)
-                // A person who writes another version has the last word.
-                .filter(update -> asked.filter(update.getFrom()::equals).isPresent())
-                .ifPresent(update -> cluster.getSpec().setVersion(update.getVersion()));
-        return asked;
+    /** Returns the version of an automatic upgrade; empty if there is none, or if the user has changed the version since. */
+    static Optional<String> version(RedisCluster cluster) {
+        return status(cluster)
+                .filter(update -> update.getFrom().equals(cluster.getSpec().getVersion()))
+                .map(UpdateStatus::getVersion);
     }
 
     private static Optional<UpdateStatus> status(RedisCluster cluster) {
         return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getUpdate);
     }
 
-    /** @param asked what {@link #begin} has returned */
+    /** @param asked {@link EffectiveSpec#requestedVersion} */
     public Report apply(
             RedisCluster cluster,
             Optional<String> asked,

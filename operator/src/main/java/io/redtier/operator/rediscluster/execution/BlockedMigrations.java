@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.execution;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.redis.steps.MigrationRefusedException;
 import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
 import io.redtier.operator.rediscluster.sharding.Slots;
@@ -8,9 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +26,7 @@ final class BlockedMigrations {
     static final Duration AFTERMATH = Duration.ofSeconds(30);
 
     private final Clock clock;
-    private final Map<String, List<Blocked>> byCluster = new ConcurrentHashMap<>();
+    private final Slot<List<Blocked>> byCluster;
 
     private record Blocked(Slots slots, Set<String> targets, String reason, Instant since) {
 
@@ -35,7 +35,8 @@ final class BlockedMigrations {
         }
     }
 
-    BlockedMigrations(Clock clock) {
+    BlockedMigrations(ClusterMemory memory, Clock clock) {
+        this.byCluster = memory.slot();
         this.clock = clock;
     }
 
@@ -58,10 +59,5 @@ final class BlockedMigrations {
                 paused.stream().map(Blocked::slots).reduce(Slots.NONE, Slots::and),
                 paused.stream().flatMap(one -> one.targets().stream()).collect(Collectors.toSet()),
                 blocked.stream().map(Blocked::reason).toList());
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    void forget(String clusterUid) {
-        byCluster.remove(clusterUid);
     }
 }

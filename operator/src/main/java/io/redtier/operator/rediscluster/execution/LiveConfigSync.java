@@ -2,6 +2,8 @@ package io.redtier.operator.rediscluster.execution;
 
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -39,9 +41,10 @@ public class LiveConfigSync {
 
     private final ConfigWriter writer;
     private final Map<String, String> spellings = new ConcurrentHashMap<>();
-    private final Map<String, Refusal> refusals = new ConcurrentHashMap<>();
+    private final Slot<Refusal> refusals;
 
-    public LiveConfigSync(ConfigWriter writer) {
+    public LiveConfigSync(ClusterMemory memory, ConfigWriter writer) {
+        this.refusals = memory.slot();
         this.writer = writer;
     }
 
@@ -152,11 +155,6 @@ public class LiveConfigSync {
             }
         });
         return done;
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        refusals.remove(clusterUid);
     }
 
     private Optional<String> apply(

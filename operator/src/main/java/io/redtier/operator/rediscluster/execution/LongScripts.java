@@ -3,6 +3,8 @@ package io.redtier.operator.rediscluster.execution;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
@@ -20,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -42,9 +43,11 @@ public class LongScripts {
     private final EventRecorder recorder;
     private final Clock clock;
     private final Duration limit;
-    private final Map<String, State> states = new ConcurrentHashMap<>();
+    private final Slot<State> states;
 
-    public LongScripts(ScriptKiller killer, EventRecorder recorder, Clock clock, OperatorConfig config) {
+    public LongScripts(
+            ClusterMemory memory, ScriptKiller killer, EventRecorder recorder, Clock clock, OperatorConfig config) {
+        this.states = memory.slot();
         this.killer = killer;
         this.recorder = recorder;
         this.clock = clock;
@@ -106,11 +109,6 @@ public class LongScripts {
         return Optional.ofNullable(states.get(cluster.getMetadata().getUid()))
                 .filter(state -> state.reported != null && clock.instant().isBefore(state.reportedAt.plus(REPORTED)))
                 .map(state -> state.reported);
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        states.remove(cluster.getMetadata().getUid());
     }
 
     private void killOverdue(RedisCluster cluster, PodRef pod, Busy busy, State state, ClusterCredentials credentials) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -48,13 +49,18 @@ public class PlanExecution {
     private final FailoverCooldown cooldown;
     private final BlockedMigrations blockedSlots;
 
-    public PlanExecution(KubernetesClient client, StepExecutor redis, SwitchoverExecutor switchovers, Clock clock) {
+    public PlanExecution(
+            ClusterMemory memory,
+            KubernetesClient client,
+            StepExecutor redis,
+            SwitchoverExecutor switchovers,
+            Clock clock) {
         this.clock = clock;
         this.client = client;
         this.redis = redis;
         this.switchovers = switchovers;
         this.cooldown = new FailoverCooldown(clock);
-        this.blockedSlots = new BlockedMigrations(clock);
+        this.blockedSlots = new BlockedMigrations(memory, clock);
     }
 
     /**
@@ -136,11 +142,6 @@ public class PlanExecution {
     /** The slots of a RedisCluster whose migration was refused lately. */
     public BlockedSlots blockedSlots(String clusterUid) {
         return blockedSlots.of(clusterUid);
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        blockedSlots.forget(clusterUid);
     }
 
     private void execute(Step step, String namespace, ClusterCredentials credentials) {

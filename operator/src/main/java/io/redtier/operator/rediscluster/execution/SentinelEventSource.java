@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
@@ -58,9 +59,11 @@ public class SentinelEventSource extends AbstractEventSource<Void, RedisCluster>
         listener.setAddresses(sentinels);
     }
 
-    /** Leaves the Service as it is from now on. */
-    public void followNobody(RedisCluster cluster) {
-        followed.remove(ResourceID.fromResource(cluster));
+    /** Stops moving the Service of a paused RedisCluster to a new primary. */
+    public void stopFollowingIfPaused(RedisCluster cluster) {
+        if (ClusterSpec.isPaused(cluster)) {
+            followed.remove(ResourceID.fromResource(cluster));
+        }
     }
 
     private void trigger(ResourceID id) {

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.status.ServerRefusal;
@@ -14,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the PodMonitors of RedisClusters. There is no informer for them: their kind may come and go, and an operator
@@ -26,7 +27,7 @@ public final class PodMonitors {
     private final Clock clock;
     private final Duration repeat;
     /** What was written last, by UID of the RedisCluster. */
-    private final Map<String, Written> written = new ConcurrentHashMap<>();
+    private final Slot<Written> written;
 
     private record Written(Optional<GenericKubernetesResource> wanted, Optional<String> problem, Instant at) {}
 
@@ -34,7 +35,8 @@ public final class PodMonitors {
      * @param labels by which Prometheus selects PodMonitors
      * @param repeat how soon one is written again, which somebody may have changed or not let the operator write
      */
-    public PodMonitors(Map<String, String> labels, Clock clock, Duration repeat) {
+    public PodMonitors(ClusterMemory memory, Map<String, String> labels, Clock clock, Duration repeat) {
+        this.written = memory.slot();
         this.labels = labels;
         this.clock = clock;
         this.repeat = repeat;
@@ -96,10 +98,5 @@ public final class PodMonitors {
         if (found != null && found.hasOwnerReferenceFor(cluster.getMetadata().getUid())) {
             monitor.delete();
         }
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        written.remove(cluster.getMetadata().getUid());
     }
 }

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -24,11 +26,12 @@ public class ReferencedSecrets {
     private final BiFunction<String, String, Secret> reader;
     private final Clock clock;
     private final Duration every;
-    private final Map<String, Readings> byCluster = new ConcurrentHashMap<>();
+    private final Slot<Readings> byCluster;
 
     @Inject
-    public ReferencedSecrets(KubernetesClient client, Clock clock, OperatorConfig config) {
+    public ReferencedSecrets(ClusterMemory memory, KubernetesClient client, Clock clock, OperatorConfig config) {
         this(
+                memory,
                 (namespace, name) ->
                         client.secrets().inNamespace(namespace).withName(name).get(),
                 clock,
@@ -36,7 +39,8 @@ public class ReferencedSecrets {
     }
 
     /** @param reader finds a Secret by namespace and name; null if there is none */
-    ReferencedSecrets(BiFunction<String, String, Secret> reader, Clock clock, Duration every) {
+    ReferencedSecrets(ClusterMemory memory, BiFunction<String, String, Secret> reader, Clock clock, Duration every) {
+        this.byCluster = memory.slot();
         this.reader = reader;
         this.clock = clock;
         this.every = every;

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.NodeSpread.Group;
@@ -38,7 +40,7 @@ public final class SpreadStep {
 
     private final Clock clock;
     /** When pods were moved last, by the RedisCluster's UID and their names. */
-    private final Map<String, Map<String, Instant>> moves = new ConcurrentHashMap<>();
+    private final Slot<Map<String, Instant>> moves;
 
     private Inventory inventory = new Inventory(Instant.MIN, List.of());
 
@@ -51,7 +53,8 @@ public final class SpreadStep {
 
     private record Inventory(Instant at, List<Node> nodes) {}
 
-    public SpreadStep(Clock clock) {
+    public SpreadStep(ClusterMemory memory, Clock clock) {
+        this.moves = memory.slot();
         this.clock = clock;
     }
 
@@ -156,10 +159,5 @@ public final class SpreadStep {
                         .filter(pod -> !pod.roleLabel().equals(Labels.PRIMARY))
                         .max(Comparator.comparingInt(PodRef::ordinal))
                 : Optional.empty();
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        moves.remove(cluster.getMetadata().getUid());
     }
 }

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -11,10 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Checks whether {@code spec.podTemplate} may be applied. Objects that it names are read when the spec changes and now
@@ -24,9 +24,10 @@ public final class PodTemplateCheck {
 
     private final Clock clock;
     private final Duration every;
-    private final Map<String, Passed> passed = new ConcurrentHashMap<>();
+    private final Slot<Passed> passed;
 
-    public PodTemplateCheck(Clock clock, Duration every) {
+    public PodTemplateCheck(ClusterMemory memory, Clock clock, Duration every) {
+        this.passed = memory.slot();
         this.clock = clock;
         this.every = every;
     }
@@ -59,10 +60,6 @@ public final class PodTemplateCheck {
         return Optional.of(new BlockingError(
                 "Refused",
                 String.join("; ", objections) + ". Nothing of this generation but its users is applied until then"));
-    }
-
-    public void forget(RedisCluster cluster) {
-        passed.remove(uid(cluster));
     }
 
     private boolean isFresh(Passed last, RedisCluster cluster) {

@@ -1,6 +1,9 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -11,7 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class FullNodes {
 
     /** By UID of the pod, by UID of the RedisCluster. */
-    private final Map<String, Map<String, Full>> full = new ConcurrentHashMap<>();
+    private final Slot<Map<String, Full>> full;
+
+    FullNodes(ClusterMemory memory) {
+        this.full = memory.slot();
+    }
 
     /**
      * The limits that a node has reached. Immutable.
@@ -39,9 +46,7 @@ final class FullNodes {
 
     /** Forgets all pods of a RedisCluster but these. */
     void keepOnly(String clusterUid, Set<String> podUids) {
-        full.computeIfPresent(clusterUid, (uid, pods) -> {
-            pods.keySet().retainAll(podUids);
-            return pods.isEmpty() ? null : pods;
-        });
+        Optional.ofNullable(full.get(clusterUid))
+                .ifPresent(pods -> pods.keySet().retainAll(podUids));
     }
 }

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
@@ -27,9 +29,10 @@ public class LoadedTrust {
     private final ParallelCalls parallelCalls = new ParallelCalls("redis-trust");
 
     /** The bundle that a pod has loaded, by the UIDs of the RedisCluster and of the pod. */
-    private final Map<String, Map<String, String>> loaded = new ConcurrentHashMap<>();
+    private final Slot<Map<String, String>> loaded;
 
-    public LoadedTrust(Connections connections) {
+    public LoadedTrust(ClusterMemory memory, Connections connections) {
+        this.loaded = memory.slot();
         this.connections = connections;
     }
 
@@ -66,10 +69,5 @@ public class LoadedTrust {
     @PreDestroy
     public void stop() {
         parallelCalls.close();
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        loaded.remove(clusterUid);
     }
 }

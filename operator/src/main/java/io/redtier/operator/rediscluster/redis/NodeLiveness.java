@@ -1,12 +1,13 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -23,9 +24,10 @@ final class NodeLiveness {
     private final Clock clock;
 
     /** When each node that is no pod had been heard of at the first look, by its id, by UID of the RedisCluster. */
-    private final Map<String, Map<String, Long>> first = new ConcurrentHashMap<>();
+    private final Slot<Map<String, Long>> first;
 
-    NodeLiveness(Clock clock) {
+    NodeLiveness(ClusterMemory memory, Clock clock) {
+        this.first = memory.slot();
         this.clock = clock;
     }
 
@@ -57,10 +59,5 @@ final class NodeLiveness {
                         .map(entry -> unproven.contains(entry.id()) ? entry.unconnected() : entry)
                         .toList()))
                 .toList();
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    void forget(String clusterUid) {
-        first.remove(clusterUid);
     }
 }

@@ -3,6 +3,8 @@ package io.redtier.operator.rediscluster.redis;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import jakarta.annotation.PreDestroy;
@@ -31,9 +33,10 @@ public class ServedCertificates {
 
     private final NodeConnector connector;
     private final ParallelCalls parallelCalls = new ParallelCalls("redis-certificates");
-    private final Map<String, Map<String, X509Certificate>> right = new ConcurrentHashMap<>();
+    private final Slot<Map<String, X509Certificate>> right;
 
-    public ServedCertificates(NodeConnector connector) {
+    public ServedCertificates(ClusterMemory memory, NodeConnector connector) {
+        this.right = memory.slot();
         this.connector = connector;
     }
 
@@ -97,10 +100,5 @@ public class ServedCertificates {
     @PreDestroy
     public void stop() {
         parallelCalls.close();
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        right.remove(clusterUid);
     }
 }

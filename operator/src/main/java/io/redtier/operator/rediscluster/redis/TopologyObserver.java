@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -38,12 +39,18 @@ public class TopologyObserver {
     private final ConnectionCache standing;
     private final ParallelCalls parallelCalls = new ParallelCalls("redis-observer");
     private final NodeLiveness signs;
-    private final FullNodes fullNodes = new FullNodes();
+    private final FullNodes fullNodes;
 
-    public TopologyObserver(Connections connections, Clock clock) {
+    public TopologyObserver(ClusterMemory memory, Connections connections, Clock clock) {
         this.connections = connections;
+        this.fullNodes = new FullNodes(memory);
         this.standing = connections.standing();
-        this.signs = new NodeLiveness(clock);
+        this.signs = new NodeLiveness(memory, clock);
+    }
+
+    /** Closes the cached connections to the pods of a deleted RedisCluster. */
+    public void disconnect(String clusterUid) {
+        standing.keepOnly(clusterUid, List.of());
     }
 
     /**
@@ -213,13 +220,6 @@ public class TopologyObserver {
             LOG.debugf("%s at %s can't be asked: %s", node.pod(), node.ip(), e.getMessage());
             return false;
         }
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        standing.keepOnly(clusterUid, List.of());
-        signs.forget(clusterUid);
-        fullNodes.keepOnly(clusterUid, Set.of());
     }
 
     @PreDestroy

@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.tls.Certificates;
@@ -19,10 +21,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -79,9 +79,10 @@ public final class AppliedInputs {
     private record Applied(Inputs inputs, Instant at) {}
 
     private final Clock clock;
-    private final Map<String, Applied> last = new ConcurrentHashMap<>();
+    private final Slot<Applied> last;
 
-    public AppliedInputs(Clock clock) {
+    public AppliedInputs(ClusterMemory memory, Clock clock) {
+        this.last = memory.slot();
         this.clock = clock;
     }
 
@@ -97,10 +98,5 @@ public final class AppliedInputs {
 
     public void applied(RedisCluster cluster, Inputs inputs) {
         last.put(cluster.getMetadata().getUid(), new Applied(inputs, clock.instant()));
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        last.remove(clusterUid);
     }
 }

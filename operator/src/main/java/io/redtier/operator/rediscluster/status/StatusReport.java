@@ -66,6 +66,12 @@ public class StatusReport {
         this.clock = clock;
     }
 
+    /** Unregisters the meters of a deleted RedisCluster. */
+    public void removeMetrics(RedisCluster cluster) {
+        metrics.remove(cluster);
+        topology.remove(cluster);
+    }
+
     /**
      * Writes the status before the plan is carried out, for a step may take long or end badly. Labels, which follow
      * from what the status says anyway, are not worth a write of their own. {@code cluster} has the new status
@@ -178,12 +184,6 @@ public class StatusReport {
         fresh.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
         fresh.setStatus(status);
         return fresh;
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        metrics.remove(cluster);
-        topology.remove(cluster);
     }
 
     /**

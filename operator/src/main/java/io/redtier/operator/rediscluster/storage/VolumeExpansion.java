@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.status.ServerRefusal;
@@ -26,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -48,7 +49,7 @@ public final class VolumeExpansion {
     private final Clock clock;
 
     /** By UID of the RedisCluster. */
-    private final Map<String, List<Refusal>> refused = new ConcurrentHashMap<>();
+    private final Slot<List<Refusal>> refused;
 
     private record Refusal(String claimUid, String claimVersion, Quantity wanted, Instant since, String words) {
 
@@ -59,13 +60,9 @@ public final class VolumeExpansion {
         }
     }
 
-    public VolumeExpansion(Clock clock) {
+    public VolumeExpansion(ClusterMemory memory, Clock clock) {
+        this.refused = memory.slot();
         this.clock = clock;
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(String clusterUid) {
-        refused.remove(clusterUid);
     }
 
     /** Asks for what is missing; says so as long as a volume is smaller than the spec wants. */

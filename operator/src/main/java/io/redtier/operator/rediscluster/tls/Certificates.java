@@ -10,6 +10,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -24,7 +26,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -47,14 +48,17 @@ public class Certificates {
     private final Clock clock;
     private final Duration notice;
     /** What was made last, by the UID of the RedisCluster: its Secrets may not be seen yet. */
-    private final Map<String, TlsFiles> made = new ConcurrentHashMap<>();
+    private final Slot<TlsFiles> made;
     /** What cert-manager was asked for last, by the same. */
-    private final Map<String, GenericKubernetesResource> requested = new ConcurrentHashMap<>();
+    private final Slot<GenericKubernetesResource> requested;
 
     /** What the pods were last seen to have loaded, by the same. */
-    private final Map<String, ObservedTrust> observed = new ConcurrentHashMap<>();
+    private final Slot<ObservedTrust> observed;
 
-    public Certificates(ReferencedSecrets secrets, Clock clock, OperatorConfig config) {
+    public Certificates(ClusterMemory memory, ReferencedSecrets secrets, Clock clock, OperatorConfig config) {
+        this.observed = memory.slot();
+        this.requested = memory.slot();
+        this.made = memory.slot();
         this.secrets = secrets;
         this.clock = clock;
         this.notice = config.rediscluster().fileRefresh();
@@ -279,12 +283,5 @@ public class Certificates {
     /** Returns when the first certificate expires that a pod was last seen to present. */
     public Optional<Instant> firstExpiry(RedisCluster cluster) {
         return trustChange(cluster).observed().firstExpiry();
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        made.remove(cluster.getMetadata().getUid());
-        requested.remove(cluster.getMetadata().getUid());
-        observed.remove(cluster.getMetadata().getUid());
     }
 }

@@ -12,6 +12,8 @@ import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -30,10 +32,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,10 +49,16 @@ public class UserReconciliation {
     private final EventRecorder recorder;
     private final Clock clock;
     private final Duration lookEvery;
-    private final Map<String, State> states = new ConcurrentHashMap<>();
+    private final Slot<State> states;
 
     public UserReconciliation(
-            ReferencedSecrets secrets, NodeUsers nodes, EventRecorder recorder, Clock clock, OperatorConfig config) {
+            ClusterMemory memory,
+            ReferencedSecrets secrets,
+            NodeUsers nodes,
+            EventRecorder recorder,
+            Clock clock,
+            OperatorConfig config) {
+        this.states = memory.slot();
         this.secrets = secrets;
         this.nodes = nodes;
         this.recorder = recorder;
@@ -229,11 +235,6 @@ public class UserReconciliation {
                         last.map(Look::allPods).orElse(List.of()),
                         last.map(Look::results).orElse(List.of()),
                         ClusterSpec.isPaused(cluster)));
-    }
-
-    /** To be called when a RedisCluster is deleted. */
-    public void forget(RedisCluster cluster) {
-        states.remove(cluster.getMetadata().getUid());
     }
 
     private static Optional<UserPlan> plan(Context<RedisCluster> context) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.PeakStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.ManualClock;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +40,7 @@ class RightSizeTest {
     @Test
     void eachDayKeepsItsHighestLoadForAWeek() {
         ManualClock clock = new ManualClock(Instant.parse("2026-12-22T23:58:00Z"));
-        PeakMeter meter = new PeakMeter(clock);
+        PeakMeter meter = new PeakMeter(new ClusterMemory(), clock);
 
         List<PeakStatus> peaks = meter.add("uid", List.of(), load(890, 0));
         assertThat(meter.add("uid", peaks, load(1000, 0))).as("once a minute").isEqualTo(peaks);
@@ -58,7 +59,7 @@ class RightSizeTest {
     @Test
     void aNodeThatOnlyAnswersProbesIsNotBusy() {
         ManualClock clock = new ManualClock(Instant.parse("2026-12-22T10:00:00Z"));
-        PeakMeter meter = new PeakMeter(clock);
+        PeakMeter meter = new PeakMeter(new ClusterMemory(), clock);
         List<PeakStatus> first = meter.add("uid", List.of(), load(400, 1.0));
         clock.advance(Duration.ofMinutes(1));
         List<PeakStatus> second = meter.add("uid", first, load(400, 2.2));

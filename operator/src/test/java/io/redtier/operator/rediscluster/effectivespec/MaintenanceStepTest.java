@@ -55,7 +55,9 @@ class MaintenanceStepTest {
     }
 
     private Maintenance begin() {
-        return MaintenanceStep.begin(cluster, Optional.empty(), NOW, context);
+        EffectiveSpec spec = EffectiveSpec.resolve(cluster, Optional.empty(), NOW, context);
+        spec.applyTo(cluster);
+        return spec.maintenance();
     }
 
     private void restored(Integer pendingShards) {
@@ -111,7 +113,7 @@ class MaintenanceStepTest {
                 .isEqualTo(new TlsMove(true, Optional.empty()));
         assertThat(NodeConfig.tls(cluster, true, context, NOW, Duration.ZERO).since())
                 .contains(NOW);
-        assertThat(MaintenanceStep.begin(cluster, Optional.of(NOW.plus(Duration.ofDays(1))), NOW, context)
+        assertThat(MaintenanceStep.resolve(cluster, Optional.of(NOW.plus(Duration.ofDays(1))), NOW, context)
                         .changes(cluster, context))
                 .isEmpty();
     }

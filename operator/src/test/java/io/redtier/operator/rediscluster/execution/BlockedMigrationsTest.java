@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.redis.steps.MigrationRefusedException;
 import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
 import io.redtier.operator.rediscluster.sharding.Slots;
@@ -17,7 +18,8 @@ class BlockedMigrationsTest {
 
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
     private final InstantSource time = now::get;
-    private final BlockedMigrations held = new BlockedMigrations(time.withZone(ZoneOffset.UTC));
+    private final ClusterMemory memory = new ClusterMemory();
+    private final BlockedMigrations held = new BlockedMigrations(memory, time.withZone(ZoneOffset.UTC));
 
     @Test
     void whatWasRefusedIsLeftAloneForAMinuteAndToldOfUntilTheNextTryHasShown() {
@@ -36,7 +38,7 @@ class BlockedMigrationsTest {
         pass(BlockedMigrations.AFTERMATH);
         assertThat(held.of("c1").slots()).hasToString("7");
         assertThat(held.of("c1").reasons()).as("the other one could be moved").containsExactly("again");
-        held.forget("c1");
+        memory.drop("c1");
         assertThat(held.of("c1")).isEqualTo(BlockedSlots.NONE);
     }
 

@@ -13,6 +13,7 @@ import io.redtier.devcluster.apiserver.ApiServer;
 import io.redtier.devcluster.apiserver.ApiServerConfig;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ class PodMonitorsMockTest {
             """;
 
     private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
-    private final PodMonitors monitors = new PodMonitors(Map.of("release", "prometheus"), clock, EVERY);
+    private final PodMonitors monitors =
+            new PodMonitors(new ClusterMemory(), Map.of("release", "prometheus"), clock, EVERY);
     private RedisCluster cluster;
     private ApiServer server;
     private KubernetesClient client;

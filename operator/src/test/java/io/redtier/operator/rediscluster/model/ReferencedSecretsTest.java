@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,6 +27,7 @@ class ReferencedSecretsTest {
     private final Map<String, Secret> existing = new HashMap<>(Map.of("admin", secret("1")));
     private final List<String> reads = new ArrayList<>();
     private final ReferencedSecrets secrets = new ReferencedSecrets(
+            new ClusterMemory(),
             (namespace, name) -> {
                 reads.add(name);
                 return existing.get(name);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.ResourceStep.LoadingPods;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -14,7 +15,7 @@ class LoadingPodsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final ManualClock clock = new ManualClock(Instant.EPOCH);
-    private final LoadingPods loads = new LoadingPods(clock);
+    private final LoadingPods loads = new LoadingPods(new ClusterMemory(), clock);
 
     @Test
     void whoHasReadItsDataHasTheWholeTimeToBecomeReady() {

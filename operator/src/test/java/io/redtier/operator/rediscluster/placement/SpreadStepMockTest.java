@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
@@ -28,7 +29,7 @@ class SpreadStepMockTest {
     @Test
     void allRedisClustersShareOneListOfKubernetesNodes() {
         ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
-        SpreadStep step = new SpreadStep(clock);
+        SpreadStep step = new SpreadStep(new ClusterMemory(), clock);
         List<RedisCluster> clusters = Stream.of("shop", "cart", "mail")
                 .map(SpreadStepMockTest::cluster)
                 .toList();

@@ -12,6 +12,7 @@ import io.redtier.crds.rediscluster.PodTemplate;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -41,7 +42,7 @@ class PodTemplateCheckMockTest {
     KubernetesClient client;
 
     private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
-    private final PodTemplateCheck check = new PodTemplateCheck(clock, EVERY);
+    private final PodTemplateCheck check = new PodTemplateCheck(new ClusterMemory(), clock, EVERY);
 
     private String told(String podTemplate) {
         RedisCluster cluster = Specs.sentinel();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -41,7 +42,7 @@ class BusyNodeIT {
             Optional.of(LocalPods.PASSWORD),
             Optional.of(LocalPods.USERS.internal()));
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
 
     @TempDir
     Path directory;
@@ -66,7 +67,9 @@ class BusyNodeIT {
     void asManyClientsAsItMayHaveAreServedAndTheLimitCanBeRaised() {
         List<Jedis> clients = new ArrayList<>();
         TopologyObserver other = new TopologyObserver(
-                new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20)), Clock.systemUTC());
+                new ClusterMemory(),
+                new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20)),
+                Clock.systemUTC());
         try {
             try (Jedis person = connections.redis(pods.ip(NODE), credentials)) {
                 person.configSet("maxclients", "6");

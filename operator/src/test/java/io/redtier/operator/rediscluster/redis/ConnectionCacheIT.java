@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.SentinelView;
@@ -28,7 +29,8 @@ class ConnectionCacheIT {
     private static final String SENTINEL = "shop-sentinel-0";
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
 
     @TempDir
     Path directory;
@@ -61,7 +63,7 @@ class ConnectionCacheIT {
 
             try (Jedis redis = connections.redis(pods.ip(REDIS), credentials)) {
                 assertThat(redis.clientList().lines()).hasSize(2);
-                observer.forget(credentials.clusterUid());
+                observer.disconnect(credentials.clusterUid());
                 await("nobody else is connected")
                         .atMost(Duration.ofSeconds(30))
                         .until(() -> redis.clientList().lines().count() == 1);

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.redis.FullNodes.Full;
 import java.util.List;
@@ -57,7 +58,7 @@ class NodeIssuesTest {
 
     @Test
     void aNodeAtTheLimitOfItsMemoryIsFullUntilATwentiethIsFree() {
-        FullNodes nodes = new FullNodes();
+        FullNodes nodes = new FullNodes(new ClusterMemory());
         assertThat(nodes.check("cluster", "pod", using(1000)).memory()).isFalse();
         assertThat(nodes.check("cluster", "pod", using(1001)).memory()).isTrue();
         assertThat(nodes.check("cluster", "other", using(1000)).memory()).isFalse();
@@ -85,8 +86,8 @@ class NodeIssuesTest {
     }
 
     private static String reason(String info, String ping) {
-        Optional<NodeIssue> issue =
-                NodeIssues.of(Info.parse(info), ping, new FullNodes().check("cluster", "pod", Info.parse(info)));
+        Optional<NodeIssue> issue = NodeIssues.of(
+                Info.parse(info), ping, new FullNodes(new ClusterMemory()).check("cluster", "pod", Info.parse(info)));
         return issue.map(NodeIssue::reason).orElse("");
     }
 }

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.ManualClock;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
@@ -20,7 +21,8 @@ class NodeLivenessTest {
     private static final String OTHER = "other";
 
     private final ManualClock clock = new ManualClock(Instant.EPOCH);
-    private final NodeLiveness signs = new NodeLiveness(clock);
+    private final ClusterMemory memory = new ClusterMemory();
+    private final NodeLiveness signs = new NodeLiveness(memory, clock);
 
     @Test
     void aPodThatIsGoneIsNotConnectedThoughOthersTryToConnect() {
@@ -35,7 +37,7 @@ class NodeLivenessTest {
         assertThat(isConnected(900)).isTrue();
         assertThat(isConnected(3900)).as("silent for a moment").isTrue();
 
-        signs.forget("uid");
+        memory.drop("uid");
         assertThat(isConnected(100)).isFalse();
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
@@ -45,7 +46,7 @@ class ShardGateIT {
     private static final String WHY = "the test asks for it";
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
     private final StepExecutor executor = new StepExecutor(connections);
 
     @TempDir

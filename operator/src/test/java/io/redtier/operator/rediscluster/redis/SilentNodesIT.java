@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
@@ -31,7 +32,8 @@ class SilentNodesIT {
 
     private final String network = "127." + ThreadLocalRandom.current().nextInt(60, 90) + "."
             + ThreadLocalRandom.current().nextInt(256) + ".";
-    private final TopologyObserver observer = new TopologyObserver(new Connections(LONG, LONG), Clock.systemUTC());
+    private final TopologyObserver observer =
+            new TopologyObserver(new ClusterMemory(), new Connections(LONG, LONG), Clock.systemUTC());
 
     @Test
     void manyOfOneClusterDoNotDelayTheLookAtAnother() throws IOException {

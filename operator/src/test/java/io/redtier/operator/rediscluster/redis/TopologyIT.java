@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -38,7 +39,7 @@ class TopologyIT {
     private static final List<String> SENTINELS = List.of("shop-sentinel-0", "shop-sentinel-1", "shop-sentinel-2");
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
     private final StepExecutor executor = new StepExecutor(connections);
 
     @TempDir

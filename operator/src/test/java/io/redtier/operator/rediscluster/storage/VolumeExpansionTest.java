@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.operator.ManualClock;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ class VolumeExpansionTest {
     private static final Quantity LARGER = new Quantity("2Gi");
 
     private final ManualClock clock = new ManualClock(Instant.EPOCH);
-    private final VolumeExpansion growth = new VolumeExpansion(clock);
+    private final VolumeExpansion growth = new VolumeExpansion(new ClusterMemory(), clock);
     private final List<String> requests = new ArrayList<>();
 
     private static PersistentVolumeClaim claim(String name, String version) {

@@ -10,6 +10,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Clock;
@@ -44,7 +45,8 @@ class CertificatesTest {
     /** By an operator that remembers nothing. */
     private TlsFiles prepare(HasMetadata... objects) {
         Context<RedisCluster> context = ReconciliationContext.with(cluster, objects);
-        assertThat(new Certificates(null, Clock.systemUTC(), CONFIG).prepare(cluster, true, context))
+        assertThat(new Certificates(new ClusterMemory(), null, Clock.systemUTC(), CONFIG)
+                        .prepare(cluster, true, context))
                 .isEmpty();
         return Certificates.files(context).orElseThrow();
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
@@ -48,7 +49,7 @@ class NodeUsersIT {
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final NodeUsers users = new NodeUsers(connections);
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
     private final AclCache memory = new AclCache();
     /** Those that others have made since the plan was. */
     private final Set<String> made = new HashSet<>();

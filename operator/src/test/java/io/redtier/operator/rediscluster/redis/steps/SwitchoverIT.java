@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.SentinelView;
@@ -54,7 +55,7 @@ class SwitchoverIT {
             Optional.of(LocalPods.PASSWORD),
             Optional.of(LocalPods.USERS.internal()));
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
 
     @TempDir
     Path directory;

@@ -1,0 +1,55 @@
+package io.redtier.operator.rediscluster.effectivespec;
+
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
+import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The fields in which the spec of one reconciliation may differ from the spec that the user wrote. An empty value leaves the
+ * user's value in effect. Immutable.
+ *
+ * @param requestedVersion the user's version; empty if the spec names an image
+ * @param version the version of an automatic minor upgrade
+ * @param shards the number of shards that autoscaling chose, or that a closed maintenance window keeps
+ * @param replicas the number of replicas that autoscaling chose
+ */
+public record EffectiveSpec(
+        Optional<String> requestedVersion,
+        Optional<String> version,
+        Optional<Integer> shards,
+        Optional<Integer> replicas,
+        Maintenance maintenance) {
+
+    /**
+     * Computes the effective spec without changing {@code cluster}.
+     *
+     * @param certificateExpiry when the first certificate that a pod presents expires; empty without TLS
+     */
+    public static EffectiveSpec resolve(
+            RedisCluster cluster, Optional<Instant> certificateExpiry, Instant now, Context<RedisCluster> context) {
+        Maintenance maintenance = MaintenanceStep.resolve(cluster, certificateExpiry, now, context);
+        return new EffectiveSpec(
+                Optional.ofNullable(cluster.getSpec().getVersion()),
+                MinorUpgradeStep.version(cluster),
+                AutoscalingStep.shards(cluster, context).or(() -> maintenance.keptShards(cluster, context)),
+                AutoscalingStep.replicas(cluster, context),
+                maintenance);
+    }
+
+    public MaintenanceWindow window() {
+        return maintenance.window();
+    }
+
+    /**
+     * Writes these values into the reconciliation's private copy of the RedisCluster. The SDK passes that same object to the
+     * dependent resources, so a second copy would not reach them. Nothing else changes its spec.
+     */
+    public void applyTo(RedisCluster workingCopy) {
+        version.ifPresent(workingCopy.getSpec()::setVersion);
+        shards.ifPresent(workingCopy.getSpec()::setShards);
+        replicas.ifPresent(workingCopy.getSpec()::setReplicas);
+    }
+}

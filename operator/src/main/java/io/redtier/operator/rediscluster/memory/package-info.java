@@ -1,0 +1,2 @@
+/** What the operator remembers about each RedisCluster between reconciliations. Nothing here survives a restart. */
+package io.redtier.operator.rediscluster.memory;
