@@ -36,6 +36,9 @@
     <module>spring-boot-starter-test</module>
     <module>quarkus/runtime</module>
     <module>quarkus/deployment</module>
+    <module>dev/testredis</module>
+    <module>backup-tool</module>
+    <module>redis-gateway</module>
     <module>sidecar</module>
     <module>plugin</module>
     <module>sample-app</module>

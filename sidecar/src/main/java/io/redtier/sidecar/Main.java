@@ -1,10 +1,10 @@
 package io.redtier.sidecar;
 
-import io.redtier.sidecar.backup.Backup;
+import io.redtier.backup.Backup;
+import io.redtier.redisgateway.Gateway;
 import io.redtier.sidecar.config.LogFormat;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.config.SidecarConfig.InvalidConfigException;
-import io.redtier.sidecar.gateway.Gateway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -17,6 +17,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,6 +3,7 @@ package io.redtier.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

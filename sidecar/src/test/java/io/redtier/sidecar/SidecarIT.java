@@ -12,6 +12,7 @@ import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.testredis.RedisProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

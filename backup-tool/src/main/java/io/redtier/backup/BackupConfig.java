@@ -1,0 +1,70 @@
+package io.redtier.backup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a pod is to store or to give back, from the environment variable {@code REDTIER_BACKUP}, which the operator writes as
+ * JSON. Immutable.
+ *
+ * @param path the folder of the backup
+ * @param cluster namespace and name of the RedisCluster, as namespace/name
+ * @param mode of the RedisCluster
+ * @param sources the nodes that snapshots are taken from, one for each shard; none where a backup is read
+ * @param expired folders of earlier backups, to be deleted when this one is good
+ * @param host the name in the certificates of the nodes; null where they speak without TLS
+ */
+record BackupConfig(
+        Destination destination,
+        String path,
+        String cluster,
+        String mode,
+        List<Source> sources,
+        List<String> expired,
+        String host) {
+
+    static final String VARIABLE = "REDTIER_BACKUP";
+
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    BackupConfig {
+        sources = sources == null ? List.of() : List.copyOf(sources);
+        expired = expired == null ? List.of() : List.copyOf(expired);
+    }
+
+    /**
+     * Where backups are kept: a folder, or a bucket.
+     *
+     * @param folder null for a bucket
+     * @param authority file with the authority of the storage's certificate; null for those of Java
+     */
+    record Destination(
+            String folder,
+            String bucket,
+            String prefix,
+            String endpoint,
+            String region,
+            boolean pathStyle,
+            String authority) {}
+
+    record Source(String pod, String host, int port) {}
+
+    Optional<String> certified() {
+        return Optional.ofNullable(host);
+    }
+
+    /** @throws IllegalArgumentException with what is wrong */
+    static BackupConfig from(Map<String, String> environment) {
+        try {
+            return MAPPER.readValue(environment.getOrDefault(VARIABLE, ""), BackupConfig.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(
+                    VARIABLE + " is written by the operator and can't be read: " + e.getOriginalMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.redtier.backup;
+
+import io.redtier.runtime.tls.NodeSocketFactory;
+import io.redtier.runtime.tls.PemContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLServerSocket;
+
+/**
+ * How the nodes of one RedisCluster know each other, from the files that their pods have, too.
+ *
+ * @param passwordFile holds the password of the default user; missing where there is none
+ * @param host the name in the certificates of the nodes; empty where they speak without TLS
+ * @param certificates the folder with {@code tls.crt}, {@code tls.key} and {@code ca.crt}
+ */
+record RedisCredentials(Path passwordFile, Optional<String> host, Path certificates) {
+
+    /** @param files the folder of the files, {@code /etc/redtier} in pods */
+    static RedisCredentials in(Path files, Optional<String> host) {
+        return new RedisCredentials(files.resolve("auth/password"), host, files.resolve("tls"));
+    }
+
+    /** Reads the password. A rotation may replace the file at any time, so the result must not be kept. */
+    Optional<String> password() throws IOException {
+        return Files.exists(passwordFile)
+                ? Optional.of(Files.readString(passwordFile).strip())
+                : Optional.empty();
+    }
+
+    /** Opens a connection to a node. */
+    Socket connect(String address, int port) throws IOException {
+        Socket socket = new Socket(address, port);
+        if (host.isEmpty()) {
+            return socket;
+        }
+        return new NodeSocketFactory(() -> read("ca.crt"), this::identity, host.get())
+                .createSocket(socket, address, port, true);
+    }
+
+    /** Listens as a node does. */
+    ServerSocket listen() throws IOException {
+        if (host.isEmpty()) {
+            return new ServerSocket();
+        }
+        SSLServerSocket socket = (SSLServerSocket) PemContext.of(read("ca.crt"), identity())
+                .getServerSocketFactory()
+                .createServerSocket();
+        socket.setWantClientAuth(true);
+        return socket;
+    }
+
+    private String identity() {
+        return read("tls.crt") + read("tls.key");
+    }
+
+    private String read(String file) {
+        try {
+            return Files.readString(certificates.resolve(file), StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the certificate of the nodes can't be read: " + e.getMessage(), e);
+        }
+    }
+}

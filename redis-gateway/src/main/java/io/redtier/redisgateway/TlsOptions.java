@@ -1,0 +1,32 @@
+package io.redtier.redisgateway;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SSLOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads the certificate that the gateway shows to clients and servers, and those by which it verifies servers. */
+final class TlsOptions {
+
+    private TlsOptions() {}
+
+    static SSLOptions read(Path folder) {
+        return new SSLOptions()
+                .setKeyCertOptions(new PemKeyCertOptions()
+                        .addCertValue(file(folder, "tls.crt"))
+                        .addKeyValue(file(folder, "tls.key")))
+                .setTrustOptions(new PemTrustOptions().addCertValue(file(folder, "ca.crt")));
+    }
+
+    private static Buffer file(Path folder, String name) {
+        try {
+            return Buffer.buffer(Files.readAllBytes(folder.resolve(name)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the certificate can't be read: " + e.getMessage(), e);
+        }
+    }
+}

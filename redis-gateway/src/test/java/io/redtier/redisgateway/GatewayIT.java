@@ -1,0 +1,120 @@
+package io.redtier.redisgateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.testredis.RedisProcess;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.Response;
+
+/** Clients that can't reach the nodes of a Redis Cluster themselves. */
+class GatewayIT {
+
+    private static final int NODES = 3;
+    private static final int SLOTS = 16384;
+
+    @TempDir
+    Path directory;
+
+    private final List<RedisProcess> nodes = new ArrayList<>();
+    private final List<Integer> ports = new ArrayList<>();
+    private Gateway gateway;
+
+    @BeforeEach
+    void start() throws IOException {
+        StringBuilder routes = new StringBuilder();
+        for (int i = 0; i < NODES; i++) {
+            Path own = Files.createDirectory(directory.resolve("node-" + i));
+            RedisProcess node = RedisProcess.start(own, "--cluster-enabled", "yes");
+            nodes.add(node);
+            ports.add(freePort());
+            int port = ports.get(i);
+            routes.append(i == 0 ? "" : ",")
+                    .append("{\"listen\":" + port + ",\"outside\":" + port + ",\"host\":\"" + node.host()
+                            + "\",\"port\":6379,\"node\":true}");
+            try (Jedis jedis = new Jedis(node.host(), 6379)) {
+                jedis.clusterAddSlotsRange(SLOTS * i / NODES, SLOTS * (i + 1) / NODES - 1);
+                jedis.clusterMeet(nodes.get(0).host(), 6379);
+            }
+        }
+        nodes.forEach(node -> {
+            try (Jedis jedis = new Jedis(node.host(), 6379)) {
+                await("they form a cluster").until(() -> jedis.clusterInfo().contains("cluster_state:ok"));
+            }
+        });
+        gateway = Gateway.start(Map.of(
+                "REDTIER_LISTEN_HOST",
+                "127.0.0.1",
+                "REDTIER_GATEWAY",
+                "{\"host\":\"127.0.0.1\",\"routes\":[" + routes + "]}"));
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+        nodes.forEach(RedisProcess::close);
+    }
+
+    @Test
+    void clientsFindAllNodes() {
+        Set<String> outside =
+                new TreeSet<>(ports.stream().map(port -> "127.0.0.1:" + port).toList());
+
+        try (RedisClusterClient client = RedisClusterClient.builder()
+                .nodes(Set.of(new HostAndPort("127.0.0.1", ports.get(0))))
+                .build()) {
+            IntStream.range(0, 100).forEach(i -> client.set("key-" + i, "value-" + i));
+
+            assertThat(IntStream.range(0, 100).filter(i -> !("value-" + i).equals(client.get("key-" + i))))
+                    .isEmpty();
+            assertThat(client.getClusterNodes().keySet()).isEqualTo(outside);
+        }
+    }
+
+    @Test
+    void whatClientsStoreComesBackAsItWas() {
+        String address = nodes.get(1).host() + ":6379";
+        String large = "\r\n-MOVED 1 " + address + "\r\n".repeat(200_000);
+        try (Jedis jedis = new Jedis("127.0.0.1", ports.get(0));
+                Pipeline pipeline = jedis.pipelined()) {
+            // Slot 0 is the first node's.
+            pipeline.set("{06S}a", address);
+            pipeline.set("{06S}b", large);
+            Response<String> before = pipeline.get("{06S}a");
+            Response<Object> topology = pipeline.sendCommand(Command.CLUSTER, "NODES");
+            Response<String> after = pipeline.get("{06S}b");
+            pipeline.sync();
+
+            assertThat(before.get()).isEqualTo(address);
+            assertThat(new String((byte[]) topology.get(), StandardCharsets.UTF_8))
+                    .contains("127.0.0.1:" + ports.get(1))
+                    .doesNotContain(address);
+            assertThat(after.get()).isEqualTo(large);
+        }
+    }
+}
