@@ -55,7 +55,7 @@ class ReportTest {
     @ParameterizedTest
     @ValueSource(strings = {"bench", "bench tls", "bench sidecar"})
     void theDocumentationHasAPlaceForResults(String command) throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "performance.md"));
+        String page = Files.readString(Path.of("README.md"));
 
         assertThat(Page.filled(page, command, "results\n"))
                 .contains(command + " --page -->\nresults\n<!-- end of results -->\n");

@@ -61,7 +61,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
     @Option(
             names = "--page",
             paramLabel = "FILE",
-            description = "Also write the results into a page, docs/performance.md, between the marks that it has.")
+            description = "Also update the table of results in this page, such as dev/benchmarks/README.md.")
     private Path page;
 
     @Option(names = "--sidecar", required = true, hidden = true)

@@ -58,7 +58,7 @@ public final class SizeBenchmark implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures as JSON.")
     private Path json;
 
-    @Option(names = "--page", paramLabel = "FILE", description = "Also write them into a page, docs/performance.md.")
+    @Option(names = "--page", paramLabel = "FILE", description = "Also write them into dev/benchmarks/README.md.")
     private Path page;
 
     @Option(names = "--root", required = true, hidden = true, description = "The checkout, built.")

@@ -11,7 +11,7 @@ class PartTest {
 
     @Test
     void theDocumentationHasAPlaceOfItsOwnForEachPart() throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "performance.md"));
+        String page = Files.readString(Path.of("README.md"));
 
         String filled = Part.changes.in(Part.start.in(page, "of starts\n"), "of changes\n");
 

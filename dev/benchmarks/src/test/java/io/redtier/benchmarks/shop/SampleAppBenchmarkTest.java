@@ -11,7 +11,7 @@ class SampleAppBenchmarkTest {
 
     @Test
     void theDocumentationHasAPlaceForItsFigures() throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "performance.md"));
+        String page = Files.readString(Path.of("README.md"));
 
         assertThat(SampleAppBenchmark.filled(page, "figures\n"))
                 .contains("bench sample-app --page -->\nfigures\n<!-- end of figures -->\n");
