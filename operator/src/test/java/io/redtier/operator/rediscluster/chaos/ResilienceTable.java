@@ -16,7 +16,7 @@ final class ResilienceTable {
     static final String END = "<!-- end of what ./redtier test --chaos writes -->";
 
     private static final String HEAD = """
-            | mode | what happened | lost/acknowledged | lost/confirmed | errors | pause, s | Ready after, s |
+            | Mode | Scenario | Lost/acknowledged | Lost/confirmed | Errors | Pause (s) | Ready after (s) |
             |---|---|---|---|---|---|---|
             """;
 
@@ -38,9 +38,9 @@ final class ResilienceTable {
         Map<String, Result> latest = new LinkedHashMap<>();
         results.forEach(result -> latest.put(result.mode() + " " + result.fault() + " " + family(result), result));
         String usual = usualServer(latest.values());
-        return "\nRows without a version are of Redis " + usual + ".\n\n### Planned changes\n\n"
+        return "\nRows without a version use Redis " + usual + ".\n\n### Planned changes\n\n"
                 + table(latest.values(), true, usual)
-                + "\n### Accidents\n\n"
+                + "\n### Unplanned failures\n\n"
                 + table(latest.values(), false, usual)
                 + "\n";
     }

@@ -27,7 +27,7 @@ class ResilienceTableTest {
                         result(Mode.Standalone, Fault.RollingRestart, "7.0.15", 0)));
 
         assertThat(document).startsWith("before\n").endsWith("\nafter\n").doesNotContain("old");
-        assertThat(document).contains("without a version are of Redis 7.0.15.");
+        assertThat(document).contains("without a version use Redis 7.0.15.");
         assertThat(document.lines().filter(line -> line.startsWith("| S")))
                 .containsExactly(
                         "| Standalone | rolling restart of all pods | 0/100 | 0/50 | 3 | 1.2 | 9.9 |",
