@@ -37,8 +37,20 @@ redis_processes() {
 
 # crash_redis NAME POD: makes Redis exit without saving, and without the switchover that precedes the deletion of a pod.
 crash_redis() {
+  local tls=()
+  [ -z "$(binding "$1" ca.crt)" ] || tls=(--tls --cacert "/tmp/$1.crt")
   k exec client -- env "REDISCLI_AUTH=$(field "secret/$1-auth" .data.password | base64 -d)" \
-    redis-cli -h "$(field "pod/$2" .status.podIP)" SHUTDOWN NOSAVE NOW
+    redis-cli "${tls[@]}" -h "$(field "pod/$2" .status.podIP)" SHUTDOWN NOSAVE NOW
+}
+
+has_other_primary() { [[ "$(primaries "$1")" =~ ^$1-[0-9]$ && "${BASH_REMATCH[0]}" != "$2" ]]; }
+
+# fail_over NAME: crashes the primary of a RedisCluster in Sentinel mode, and waits for its successor. Sets CRASHED to its pod.
+fail_over() {
+  CRASHED=$(primaries "$1")
+  crash_redis "$1" "$CRASHED"
+  until_true 90 has_other_primary "$1" "$CRASHED" || untrue "no replica has replaced $CRASHED"
+  seen "$(primaries "$1") replaced $CRASHED ($TOOK_MS ms)"
 }
 
 # start_client [NODE]

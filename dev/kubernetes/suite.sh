@@ -15,13 +15,13 @@ test_on_kubernetes() {
     [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
   done
   [ $# = 0 ] || names=("$@")
-  for name in demo/lib/story.sh kubernetes/{releases,audit,operator,redis,app}.sh; do
+  for name in demo/lib/story.sh kubernetes/{releases,audit,operator,redis,tls,app}.sh; do
     # shellcheck source=/dev/null
     . "$ROOT/dev/$name"
   done
   [ "$provider" = kind ] || check_real_cluster_needs
   ensure_kubectl_and_helm
-  ensure_programs jq:jq
+  ensure_programs jq:jq openssl:openssl
   exec 9>"$STATE/kubernetes-tests.lock"
   flock -n 9 || die "test --kubernetes is already running from this checkout; wait until it has finished."
   rm -rf "$SUITE" && mkdir -p "$SUITE"
