@@ -3,6 +3,8 @@ package io.redtier.operator.status;
 import io.redtier.crds.ConditionDetail;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Messages that are read at a glance: what is so first, and what to do last. Pure. */
@@ -16,20 +18,48 @@ public final class Brief {
     /** What to do is kept whole up to this length: that of a command with usual names. */
     private static final int ADVICE = 130;
 
+    private static final String SEE_DETAILS = "See status.details for the approval command";
+
+    /** An approval, from the description of what it allows to its id. The description may contain semicolons. */
+    private static final Pattern APPROVAL =
+            Pattern.compile("\\bTo (?:(?!\\bTo ).)*?: kubectl annotate [^;]*?/approve=\\w+");
+
+    /** A shell or Redis command, up to the end of its clause. */
+    private static final Pattern COMMAND = Pattern.compile(
+            "\\b(?:kubectl|helm|redis-cli|ACL|CLIENT|CLUSTER|CONFIG|FUNCTION|SCRIPT|SENTINEL) .*?(?=[.;] |\\)|$)");
+
     private Brief() {}
 
-    /** The text itself if it is short; else its beginning, and its last sentence if there is room. */
+    /**
+     * Returns the text itself if it is short; else its beginning, and its last sentence if there is room. A command or
+     * an approval is kept whole or left out, and never follows the beginning of another item of a list.
+     */
     public static String of(String text) {
         if (text.length() <= MOST) {
             return text;
         }
-        List<String> sentences = Stream.of(text.split("(?<=[.;]) ")).toList();
-        String last = sentences.get(sentences.size() - 1);
-        return sentences.size() == 1 || last.length() > ADVICE
-                ? cut(text, MOST - GAP.length() + 1) + GAP.stripTrailing()
-                : cut(text.substring(0, text.length() - last.length()), MOST - GAP.length() - last.length())
-                        + GAP
-                        + last;
+        int last = lastSentence(text);
+        String advice = text.substring(last);
+        if (last > 0 && advice.length() <= ADVICE) {
+            int end = cut(text, Math.min(last, MOST - GAP.length() - advice.length()));
+            if (!COMMAND.matcher(advice).find() || !startsAnotherItem(text.substring(end, last))) {
+                return text.substring(0, end).strip() + GAP + advice;
+            }
+        }
+        String ending = APPROVAL.matcher(text).find() ? GAP + SEE_DETAILS : GAP.stripTrailing();
+        return text.substring(0, cut(text, MOST - ending.length())).strip() + ending;
+    }
+
+    /** Returns where the last sentence or clause starts; an approval counts as one sentence. */
+    private static int lastSentence(String text) {
+        int gap = Math.max(text.lastIndexOf(". "), text.lastIndexOf("; "));
+        return gap < 0 ? 0 : outsideCommands(text, gap + 2);
+    }
+
+    /** Items are separated by semicolons, and a second approval is an alternative to the first. */
+    private static boolean startsAnotherItem(String omitted) {
+        return omitted.stripTrailing().contains("; ")
+                || APPROVAL.matcher(omitted).find();
     }
 
     /** The whole messages of conditions that have a short one; null when there is none, as a status has it. */
@@ -41,12 +71,19 @@ public final class Brief {
         return details.isEmpty() ? null : details;
     }
 
-    /** As many whole words as fit. */
-    private static String cut(String text, int most) {
-        if (text.length() <= most) {
-            return text.strip();
-        }
+    /** Returns the end of as many whole words and commands as fit. */
+    private static int cut(String text, int most) {
         int blank = text.lastIndexOf(' ', most);
-        return text.substring(0, blank > most / 2 ? blank : most).strip();
+        return outsideCommands(text, blank > most / 2 ? blank : most);
+    }
+
+    /** Returns the position itself, or the start of the approval or command that it lies in. */
+    private static int outsideCommands(String text, int position) {
+        return Stream.of(APPROVAL, COMMAND)
+                .flatMap(pattern -> pattern.matcher(text).results())
+                .filter(match -> match.start() < position && position < match.end())
+                .mapToInt(MatchResult::start)
+                .min()
+                .orElse(position);
     }
 }

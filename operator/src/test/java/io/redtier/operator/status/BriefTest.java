@@ -23,6 +23,42 @@ class BriefTest {
     }
 
     @Test
+    void doesNotPairASlotRangeWithTheApprovalOfAnother() {
+        String text = lostSlots("0-5460", "aaaaaaaaaa") + "; " + lostSlots("5461-10922", "bbbbbbbbbb");
+
+        assertThat(Brief.of(text))
+                .startsWith("slots 0-5460 have no running owner")
+                .doesNotContain("kubectl", "approve=", "bbbbbbbbbb")
+                .endsWith(" ... See status.details for the approval command")
+                .hasSizeLessThanOrEqualTo(Brief.MOST);
+    }
+
+    @Test
+    void doesNotAppendTheCommandOfAnotherItem() {
+        String text = "slots 0-5460 are unserved " + "and wait ".repeat(20)
+                + "; slots 5461-10922 have a foreign owner. If this persists, run CLUSTER FORGET abc on every node";
+
+        assertThat(Brief.of(text)).startsWith("slots 0-5460").doesNotContain("CLUSTER FORGET");
+    }
+
+    @Test
+    void keepsACommandWholeOrLeavesItOut() {
+        for (String command : List.of(COMMAND, "kubectl delete pod shop-0 -n shop --force", "CLUSTER FORGET abc")) {
+            for (int words = 1; words < 50; words++) {
+                String brief = Brief.of("word ".repeat(words) + command + ". " + "more ".repeat(50));
+
+                assertThat(brief).hasSizeLessThanOrEqualTo(Brief.MOST);
+                assertThat(brief.replace(command, "")).doesNotContain("To ", "kubectl", "CLUSTER");
+            }
+        }
+    }
+
+    private static String lostSlots(String slots, String id) {
+        return "slots " + slots + " have no running owner. To give slots " + slots + " to shop-2 without data;"
+                + " their data will be lost: kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=" + id;
+    }
+
+    @Test
     void whateverIsToldIsShort() {
         for (String text : List.of("x".repeat(500), "word ".repeat(99), "a. " + "b".repeat(300), "a".repeat(201))) {
             assertThat(Brief.of(text)).hasSizeBetween(50, Brief.MOST);
