@@ -102,7 +102,7 @@ class EditOrderTest {
         String id = waits.approvalNeeded().orElseThrow().approvals().get(0).id();
         assertThat(condition(waits, ClusterConditions.CONFIGURATION_APPLIED))
                 .startsWith("False RestartNeedsApproval")
-                .contains("shop-0 (", " keys)", "Write replicas: 1")
+                .contains("shop-0 (", " keys)", "Set replicas: 1")
                 .endsWith("kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=" + id);
         BlockingError full = new BlockingError(VolumeExpansion.REFUSED, "the volumes stay as they are");
         assertThat(condition(waits, ClusterConditions.CONFIGURATION_APPLIED, Optional.of(full)))

@@ -240,7 +240,7 @@ class EditsPropertyTest {
             Problem held = observation.approvalNeeded().get();
             assertThat(held.approvals()).hasSize(1);
             if (ClusterSpec.isSharded(cluster) && random.nextBoolean()) {
-                assertThat(held.message()).contains("Write replicas: 1");
+                assertThat(held.message()).contains("Set replicas: 1");
                 spec.setReplicas(1);
                 edited();
                 return;

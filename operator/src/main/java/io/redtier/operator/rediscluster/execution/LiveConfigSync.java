@@ -123,13 +123,13 @@ public class LiveConfigSync {
                         credentials,
                         learned,
                         done,
-                        change.isNews() ? "the spec asks for it" : "it had another value than the spec asks for");
+                        change.isNews() ? "the spec changed" : "the node's value differed from the spec");
                 if (refusal.isPresent()) {
                     refusals.put(credentials.clusterUid(), new Refusal(what, refusal.get()));
                     return new SyncResult(before.or(() -> refusal), learned, true, false, unknown, done);
                 }
             } catch (JedisException e) {
-                LOG.debugf("%s could not be given its directives: %s", node.pod(), e.getMessage());
+                LOG.debugf("%s could not be configured: %s", node.pod(), e.getMessage());
                 everywhere = false;
             }
         }
@@ -148,10 +148,10 @@ public class LiveConfigSync {
         List<Step> done = new ArrayList<>();
         nodes.stream().filter(node -> node.isUp() && !node.terminating()).forEach(node -> {
             try {
-                String reason = "it had another value than is in force";
+                String reason = "the node's value differed from the effective configuration";
                 apply(node, new TreeMap<>(directives), readings, credentials, new TreeSet<>(), done, reason);
             } catch (JedisException e) {
-                LOG.debugf("%s could not be given its directives: %s", node.pod(), e.getMessage());
+                LOG.debugf("%s could not be configured: %s", node.pod(), e.getMessage());
             }
         });
         return done;
@@ -219,13 +219,13 @@ public class LiveConfigSync {
                                 ? "spec.tls (" + name + ")"
                                 : "spec.config." + name;
         String value = given.containsKey(name) ? " \"" + given.get(name) + "\"" : "";
-        return field + value + " is refused by Redis " + version + ": " + refused.message()
+        return field + value + " is rejected by Redis " + version + ": " + refused.message()
                 + (refused.message().contains(UNKNOWN)
-                        ? ". If a later version knows it, change spec.version first and add it when all pods run that"
-                                + " one"
+                        ? ". If a later Redis version supports the directive, change spec.version first and"
+                                + " add the directive after all pods are upgraded"
                         : "")
-                + ". Correct or remove it; until then all nodes keep what they have, and nothing of this generation"
-                + " but its users is applied";
+                + ". Correct or remove it; until then, all nodes keep their configuration and only the"
+                + " users of this generation are applied";
     }
 
     /** Gave a running node other values of some directives. */

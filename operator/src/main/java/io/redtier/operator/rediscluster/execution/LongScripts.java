@@ -99,7 +99,7 @@ public class LongScripts {
                     report(cluster, state, reason(busy), whose);
                 }
             } catch (JedisException e) {
-                LOG.infof("%s is asked again about its script: %s", node.pod(), e.getMessage());
+                LOG.infof("Checking the script on %s failed and will be retried: %s", node.pod(), e.getMessage());
             }
         }
     }
@@ -122,17 +122,17 @@ public class LongScripts {
                     cluster,
                     state,
                     "NodeRestarted",
-                    pod.name() + " was restarted: for " + seconds(busy)
-                            + " it answered nobody but ran a script that had written."
-                            + " Its log names the script; whose it was Redis does not tell");
+                    pod.name() + " was restarted: it was blocked for " + seconds(busy)
+                            + " by a script that had written data. The pod's log names the script; Redis does not"
+                            + " report which client ran it");
         } else {
             report(
                     cluster,
                     state,
                     "ScriptNotKilled",
                     pod.name()
-                            + " runs a script that has written, and has the only copy of its data. To restart it with what is on its disk:"
-                            + " kubectl delete pod " + pod.name() + " -n "
+                            + " is blocked by a script that has written data, and holds the only copy of its data."
+                            + " To restart it from disk: kubectl delete pod " + pod.name() + " -n "
                             + cluster.getMetadata().getNamespace() + " --force");
         }
     }
@@ -157,13 +157,13 @@ public class LongScripts {
     private String describeCulprit(PodRef pod, Busy busy, Optional<Culprit> culprit) {
         String whose = culprit.map(found -> found.command() + " of "
                         + (found.users().isEmpty()
-                                ? "a client that is gone"
+                                ? "a disconnected client"
                                 : "user " + String.join(" or ", found.users()))
                         + " at " + found.client()
                         + (found.name().isEmpty() ? "" : " (" + found.name() + ")"))
-                .orElse("a script of somebody whom its slow log does not name");
-        return pod.name() + " answered nobody for " + seconds(busy) + " because of " + whose
-                + (busy.killed() ? ", which was ended" : "");
+                .orElse("a script from a client that the slow log does not identify");
+        return pod.name() + " was blocked for " + seconds(busy) + " by " + whose
+                + (busy.killed() ? "; the script was killed" : "");
     }
 
     private String seconds(Busy busy) {

@@ -98,7 +98,7 @@ public class PlanExecution {
                 done.add(step);
             }
         } catch (KubernetesClientException e) {
-            LOG.debugf(e, "the rest is tried with the plan");
+            LOG.debugf(e, "The remaining steps will be retried with the plan");
         }
         return done;
     }
@@ -124,13 +124,13 @@ public class PlanExecution {
                 LOG.info(e.getMessage());
                 continue;
             } catch (MigrationRefusedException e) {
-                LOG.warnf("%s was refused: %s", step.describe(), e.getMessage());
+                LOG.warnf("%s was rejected: %s", step.describe(), e.getMessage());
                 blockedSlots.block(credentials.clusterUid(), e);
                 continue;
             } catch (JedisException | KubernetesClientException e) {
                 cooldown.failed(step);
                 return new Outcome(
-                        done, Optional.of(step.describe() + " failed and is tried again: " + e.getMessage()));
+                        done, Optional.of(step.describe() + " failed and will be retried: " + e.getMessage()));
             }
             cooldown.done(step);
             LOG.infof("%s: %s", step.describe(), step.reason());

@@ -64,7 +64,7 @@ public final class BlockingErrors {
             return Optional.of(new BlockingError(
                     "Refused",
                     RefusedDirectives.describe(refused)
-                            + ". Nothing of this generation but its users is applied until then"));
+                            + ". Until then, only the users of this generation are applied"));
         }
         return password.or(() -> ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class))
                         .isEmpty()
@@ -89,9 +89,9 @@ public final class BlockingErrors {
     }
 
     private static BlockingError failure(AggregatedOperatorException e) {
-        LOG.warn("What belongs to a RedisCluster could not be applied", e);
+        LOG.warn("Could not apply the resources of a RedisCluster", e);
         return new BlockingError(
-                APPLY_FAILED, "applying the spec failed, it is tried again by itself: " + e.getMessage());
+                APPLY_FAILED, "applying the spec failed and will be retried automatically: " + e.getMessage());
     }
 
     /** The error that follows from conflicts among {@code failures}; empty when a retry can overcome them. */
@@ -122,9 +122,10 @@ public final class BlockingErrors {
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
                         NAME_TAKEN,
-                        "not this RedisCluster's, which needs the name: " + taken + " in namespace "
+                        "a name that this RedisCluster needs is taken by an object that it does not own: " + taken
+                                + " in namespace "
                                 + cluster.getMetadata().getNamespace()
-                                + ". Delete or rename that, or create the RedisCluster under another name"));
+                                + ". Delete or rename that object, or create the RedisCluster under another name"));
     }
 
     private static Optional<StatusDetails> conflict(Exception failure) {
@@ -158,7 +159,7 @@ public final class BlockingErrors {
                 .collect(Collectors.joining("; "));
         return Optional.of(new BlockingError(
                 APPLY_REFUSED,
-                "the API server refuses a part of what the spec asks for, the rest is applied: " + words
-                        + ". Correct the spec, or what forbids it; it is tried again by itself"));
+                "the API server rejected part of the spec (the rest is applied): " + words
+                        + ". Correct the spec or the rule that forbids it; the operator retries automatically"));
     }
 }

@@ -253,7 +253,7 @@ public record ClusterObservation(
                 .toList();
         if (plan.steps().isEmpty() && plan.problems().isEmpty() && scaleIn.primaryGoes()) {
             List<Step> handover = groups.stream()
-                    .flatMap(group -> group.handover().apply("its pod is one too many and goes").stream())
+                    .flatMap(group -> group.handover().apply("scale-in removes the primary's pod").stream())
                     .toList();
             plan = new Plan(plan.primary(), handover, plan.problems());
         }

@@ -95,8 +95,8 @@ public record ClusterState(
     /** Names the primaries, for people; only while there are any. */
     public String whoServes() {
         return observation.ownership().isEmpty()
-                ? primary().orElseThrow().pod() + " takes writes"
-                : servingShards().size() + " primaries take writes for all " + Slots.COUNT + " slots";
+                ? primary().orElseThrow().pod() + " accepts writes"
+                : servingShards().size() + " primaries accept writes for all " + Slots.COUNT + " slots";
     }
 
     public boolean isHealthy() {

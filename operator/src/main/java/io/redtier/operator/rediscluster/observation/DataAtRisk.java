@@ -46,7 +46,7 @@ final class DataAtRisk {
         // Where there are others, nobody is restarted while they miss what one holds that does not answer.
         boolean isOnly = !ClusterSpec.isSharded(cluster) && !ClusterSpec.hasSentinels(cluster);
         return isOnly && SILENT.contains(node.state())
-                ? Optional.of("it does not say how many keys")
+                ? Optional.of("its number of keys is unknown")
                 : Optional.empty();
     }
 
@@ -61,10 +61,11 @@ final class DataAtRisk {
 
     private static String wayOut(RedisCluster cluster) {
         if (ClusterSpec.isPersistent(cluster)) {
-            return "See why (kubectl logs), and give the volume room where it is full (spec.persistence.size)";
+            return "Find the cause (kubectl logs), and raise spec.persistence.size if the volume is full";
         }
         return ClusterSpec.isSharded(cluster)
-                ? "Write replicas: 1, and it goes on by itself as soon as they have copies; take them away afterwards"
+                ? "Set replicas: 1, and the rollout resumes automatically once the replicas are in"
+                        + " sync; you can remove them afterwards"
                 : "Undo the change to keep that data, or copy it to a RedisCluster with replicas or persistence first";
     }
 }

@@ -54,8 +54,8 @@ public final class ShardedObservation {
                         ? List.of()
                         : List.of(new ScaleTo(
                                 asked.pods(),
-                                "it waits until all pods run with the new template: a replica takes the place of each"
-                                        + " primary that is restarted")),
+                                "scaling waits until all pods run with the new template, so that a replica can"
+                                        + " replace each primary that is restarted")),
                 Optional.empty());
     }
 

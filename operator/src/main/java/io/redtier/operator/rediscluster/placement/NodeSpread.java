@@ -61,7 +61,8 @@ public final class NodeSpread {
         }
         List<Group> together = groups.stream().filter(Group::isOnOneNode).toList();
         if (together.isEmpty()) {
-            return Optional.of(isTrue(TYPE, "SeveralNodes", "no Kubernetes node has all copies, or all sentinels"));
+            return Optional.of(isTrue(
+                    TYPE, "SeveralNodes", "no single Kubernetes node runs all copies of the data or all sentinels"));
         }
         Map<String, List<Group>> byNode = together.stream()
                 .collect(Collectors.groupingBy(
@@ -70,14 +71,17 @@ public final class NodeSpread {
                 .map(entry -> entry.getValue().stream().map(Group::name).collect(Collectors.joining(" and "))
                         + " on node " + entry.getKey())
                 .collect(Collectors.joining("; "));
-        return Optional.of(
-                isFalse(TYPE, ONE_NODE, where + ": a loss of the node is a loss of all. " + advice(cluster, together)));
+        return Optional.of(isFalse(
+                TYPE,
+                ONE_NODE,
+                where + ": if that Kubernetes node fails, all of them are lost. " + advice(cluster, together)));
     }
 
     private static String advice(RedisCluster cluster, List<Group> together) {
         return cluster.getSpec().getScheduling().getNode().getSpread() == Spread.None
-                ? "Write spec.scheduling.node.spread: Preferred"
-                : "They are moved when another node takes pods; by hand: kubectl delete pod -n "
+                ? "Set spec.scheduling.node.spread: Preferred"
+                : "The pods are moved when another Kubernetes node is available; to move them"
+                        + " manually: kubectl delete pod -n "
                         + cluster.getMetadata().getNamespace() + " "
                         + together.stream()
                                 .flatMap(group -> group.movable().stream())

@@ -84,7 +84,8 @@ public final class SpreadStep {
                         .findFirst())
                 .map(pod -> {
                     moved.put(pod.name(), clock.instant());
-                    return new Restart(pod, "another Kubernetes node can have it, so that copies are apart again");
+                    return new Restart(
+                            pod, "another Kubernetes node can run the pod, which spreads the copies of the data again");
                 });
     }
 

@@ -41,6 +41,6 @@ public record ApprovalRequest(String id, String what) {
 
     /** Why it is done then. */
     public String reason() {
-        return "a person has approved to " + what;
+        return "an administrator approved the request to " + what;
     }
 }

@@ -38,6 +38,6 @@ public record FailoverRequest(String pod) {
                 .filter(group ->
                         group.primary().equals(pod) && !group.replicas().isEmpty())
                 .findFirst()
-                .flatMap(group -> group.handover().apply("a person asks for it"));
+                .flatMap(group -> group.handover().apply("an administrator requested a switchover"));
     }
 }

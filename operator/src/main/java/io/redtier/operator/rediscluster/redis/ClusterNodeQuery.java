@@ -55,7 +55,7 @@ record ClusterNodeQuery(
                     .filter(ClusterNodesEntry::self)
                     .map(ClusterNodesEntry::id)
                     .findFirst()
-                    .orElseThrow(() -> new JedisDataException("CLUSTER NODES does not name the node itself"));
+                    .orElseThrow(() -> new JedisDataException("CLUSTER NODES does not list the node itself"));
             return new ClusterNodeQuery(
                     said,
                     NodeIssues.of(

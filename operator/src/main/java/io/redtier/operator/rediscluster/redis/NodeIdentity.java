@@ -55,7 +55,7 @@ public final class NodeIdentity {
     /** Throws unless {@code jedis} is connected to the given pod. */
     public static void require(Jedis jedis, ClusterCredentials credentials, String pod, String podUid) {
         if (!info(jedis).belongsTo(credentials.clusterUid(), podUid)) {
-            throw new JedisDataException("the address of " + pod + " now leads to something else");
+            throw new JedisDataException("the address of " + pod + " now belongs to a different server");
         }
     }
 }

@@ -28,19 +28,18 @@ final class NodeIssues {
             String what = error < 0 ? "its last snapshot failed" : ping.substring(error + AOF_ERROR.length());
             return Optional.of(new NodeIssue(
                     "DiskWritesFailing",
-                    "takes no writes, for it can't store them (" + what
-                            + "). Make room on its volume, or raise spec.persistence.size; its log says more"));
+                    "rejects writes because it cannot persist them (" + what
+                            + "). Check its log, and free space on its volume or raise spec.persistence.size"));
         }
         if (full.clients()) {
             return Optional.of(tooManyClients(
-                    "all " + info.maxClients() + " that maxclients allows are in use, or were just now"));
+                    "all " + info.maxClients() + " connections that maxclients allows are or were recently in use"));
         }
         return full.memory()
                 ? Optional.of(new NodeIssue(
                         "MemoryFull",
-                        "takes no writes that need memory: all that maxmemory allows is in use, or was just now, and nothing may"
-                                + " be evicted."
-                                + " Delete keys, or change spec.memory (maxMemory or policy)"))
+                        "rejects writes that need memory: it is or was recently at maxmemory, and no keys"
+                                + " can be evicted. Delete keys, or change spec.memory (maxMemory or policy)"))
                 : Optional.empty();
     }
 
@@ -56,18 +55,18 @@ final class NodeIssues {
         if (said.stream().anyMatch(message -> message.startsWith("BUSY"))) {
             return Optional.of(new NodeIssue(
                     "ScriptRunning",
-                    "answers nobody while it runs a script or function, which the operator ends if it lasts. To end it at once: SCRIPT KILL or"
-                            + " FUNCTION KILL"));
+                    "is blocked by a script or function, which the operator will kill if it keeps"
+                            + " running. To kill it immediately, run SCRIPT KILL or FUNCTION KILL"));
         }
         return said.stream().anyMatch(message -> message.contains(TOO_MANY_CLIENTS))
-                ? Optional.of(tooManyClients("all that maxclients allows are in use"))
+                ? Optional.of(tooManyClients("all connections that maxclients allows are in use"))
                 : Optional.empty();
     }
 
     private static NodeIssue tooManyClients(String how) {
         return new NodeIssue(
                 "MaxClientsReached",
-                "refuses new connections, " + how
-                        + ". Let clients close some (CLIENT LIST tells whose they are), or raise spec.config.maxclients");
+                "refuses new connections: " + how
+                        + ". Close some (CLIENT LIST shows their owners), or raise spec.config.maxclients");
     }
 }

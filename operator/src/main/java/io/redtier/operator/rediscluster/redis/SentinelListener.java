@@ -107,7 +107,7 @@ public final class SentinelListener implements AutoCloseable {
             // Whatever it was, it must go on listening.
             LOG.warnf(
                     e,
-                    "%s: listening to the sentinel at %s failed, it is tried again",
+                    "%s: listening to the sentinel at %s failed and will be retried",
                     credentials.clusterName(),
                     address);
         } finally {
@@ -119,7 +119,9 @@ public final class SentinelListener implements AutoCloseable {
         try {
             onPromotion.accept(address);
         } catch (RuntimeException e) {
-            LOG.infof("%s: the next reconciliation follows the primary: %s", credentials.clusterName(), e.getMessage());
+            LOG.infof(
+                    "%s: updating the primary is left to the next reconciliation: %s",
+                    credentials.clusterName(), e.getMessage());
         }
     }
 
@@ -131,7 +133,7 @@ public final class SentinelListener implements AutoCloseable {
     private void pause() {
         try {
             if (closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                LOG.debugf("%s: closed", credentials.clusterName());
+                LOG.debugf("%s: the sentinel subscription is closed", credentials.clusterName());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

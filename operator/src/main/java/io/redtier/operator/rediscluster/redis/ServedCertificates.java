@@ -92,7 +92,7 @@ public class ServedCertificates {
         try {
             return Optional.of(connector.certificate(new HostAndPort(pod.ip(), port), tls));
         } catch (IOException e) {
-            LOG.debugf("%s shows no certificate: %s", pod.name(), e.getMessage());
+            LOG.debugf("%s presents no certificate: %s", pod.name(), e.getMessage());
             return Optional.empty();
         }
     }

@@ -132,7 +132,7 @@ public class TopologyObserver {
         } catch (JedisAccessControlException e) {
             return silent(pod, State.FOREIGN);
         } catch (JedisException e) {
-            LOG.debugf("%s at %s can't be asked: %s", pod.name(), pod.ip(), e.getMessage());
+            LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
             return silent(pod, silence(e), NodeIssues.of(e));
         }
     }
@@ -178,7 +178,7 @@ public class TopologyObserver {
         } catch (JedisAccessControlException e) {
             return view(pod, State.FOREIGN, Data.NONE);
         } catch (JedisException e) {
-            LOG.debugf("%s at %s can't be asked: %s", pod.name(), pod.ip(), e.getMessage());
+            LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
             return view(pod, silence(e), Data.NONE, NodeIssues.of(e));
         }
     }
@@ -204,7 +204,7 @@ public class TopologyObserver {
                     return new SentinelView(pod.name(), pod.uid(), pod.ip(), true, says.watch());
                 }
             } catch (JedisException e) {
-                LOG.debugf("%s at %s can't be asked: %s", pod.name(), pod.ip(), e.getMessage());
+                LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
             }
         }
         return new SentinelView(pod.name(), pod.uid(), pod.ip(), false, Optional.empty());
@@ -217,7 +217,7 @@ public class TopologyObserver {
             return says.belongsTo(credentials.clusterUid(), node.uid())
                     && says.data().role() == NodeView.Role.PRIMARY;
         } catch (JedisException e) {
-            LOG.debugf("%s at %s can't be asked: %s", node.pod(), node.ip(), e.getMessage());
+            LOG.debugf("%s at %s cannot be queried: %s", node.pod(), node.ip(), e.getMessage());
             return false;
         }
     }

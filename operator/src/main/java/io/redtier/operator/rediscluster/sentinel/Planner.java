@@ -83,7 +83,7 @@ public final class Planner {
             }
         }
         if (canBeLabelled(primary) && !primary.roleLabel().equals(Labels.PRIMARY)) {
-            steps.add(new LabelRole(primary, Labels.PRIMARY, "it is the primary"));
+            steps.add(new LabelRole(primary, Labels.PRIMARY, "the node is the primary"));
         }
     }
 
@@ -99,12 +99,12 @@ public final class Planner {
                 "attach",
                 node,
                 List.of(node, primary),
-                "let " + node.pod() + " copy the empty " + primary.pod() + "; its keys are lost then");
+                "let " + node.pod() + " replicate from the empty primary " + primary.pod() + "; its keys will be lost");
         if (node.data().keys() > 0 && primary.isBlank() && !erase.isTaken(spec.approved())) {
             problems.add(new Problem(
                     "DataAtRisk",
-                    node.pod() + " holds " + node.data().keys() + " keys and the primary " + primary.pod()
-                            + " none: it is not attached, for that would erase them",
+                    node.pod() + " holds " + node.data().keys() + " keys, but the primary " + primary.pod()
+                            + " is empty. The node is not attached as a replica, because that would erase its keys",
                     List.of(erase)));
         } else if (isOursToMove(node, primary)) {
             steps.add(new Replicate(node, primary, whyMoved(node)));
@@ -143,9 +143,9 @@ public final class Planner {
 
     private static String whyMoved(NodeView node) {
         return switch (node.data().role()) {
-            case PARKED -> "it waits to be told whom to follow";
-            case PRIMARY -> "it runs as a second primary";
-            case REPLICA -> "it follows " + node.data().primaryHost() + ", which is not the primary";
+            case PARKED -> "the node is waiting to be assigned a primary";
+            case PRIMARY -> "the node is running as a second primary";
+            case REPLICA -> "the node replicates from " + node.data().primaryHost() + ", which is not the primary";
         };
     }
 
@@ -165,8 +165,8 @@ public final class Planner {
                 "watch",
                 primary,
                 concerned,
-                "let all sentinels watch " + primary.pod() + "; what only "
-                        + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")) + " holds is lost then");
+                "make all sentinels monitor " + primary.pod() + "; any data that exists only on "
+                        + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")) + " will be lost");
         boolean elected = chosen || !rivals.isEmpty() && agree.isTaken(spec.approved());
         // A lost sentinel of the latest epoch could win others over: then all begin anew, at the same time.
         long latest = view.watches().mapToLong(Watch::configEpoch).max().orElse(0);
@@ -174,25 +174,27 @@ public final class Planner {
                 latest > 0 && view.watches().anyMatch(w -> w.configEpoch() == latest && isLost(w, primary, epoch));
         view.livingSentinels().forEach(sentinel -> {
             if (sentinel.watch().isEmpty()) {
-                steps.add(new Monitor(sentinel, primary, spec.settings(), "it knows no primary"));
+                steps.add(new Monitor(sentinel, primary, spec.settings(), "the sentinel monitors no primary"));
                 return;
             }
             Watch watch = sentinel.watch().get();
             boolean astray = !watch.ip().equals(primary.ip()) && (elected || isLost(watch, primary, epoch));
             if (astray) {
-                String reason = "it watches " + watch.ip() + ", which is not the primary";
+                String reason = "the sentinel monitors " + watch.ip() + ", which is not the primary";
                 steps.add(new Monitor(sentinel, primary, spec.settings(), reason));
             } else if (misleading) {
-                steps.add(new Monitor(sentinel, primary, spec.settings(), "another sentinel could mislead it"));
+                steps.add(new Monitor(
+                        sentinel, primary, spec.settings(), "another sentinel could give it the wrong primary"));
             } else if (watch.ip().equals(primary.ip()) && !watch.settings().equals(spec.settings())) {
-                steps.add(new Configure(sentinel, spec.settings(), "its figures are not those of the RedisCluster"));
+                steps.add(new Configure(sentinel, spec.settings(), "the sentinel's settings differ from the spec"));
             }
         });
         if (!rivals.isEmpty() && !elected) {
             problems.add(new Problem(
                     "SentinelsDisagree",
-                    "sentinels watch " + primary.pod() + " and another node, and either may hold what the other lacks;"
-                            + " delete the pod (and volume) of the one whose data is not wanted",
+                    "the sentinels disagree: they monitor " + primary.pod()
+                            + " and another node, and each may hold data that the other lacks; delete the pod (and"
+                            + " volume) whose data you do not need",
                     List.of(agree)));
         }
     }
@@ -254,7 +256,7 @@ public final class Planner {
                                 || !nodeAddresses.containsAll(w.replicas()))
                         .isPresent())
                 .findFirst()
-                .ifPresent(sentinel ->
-                        steps.add(new Reset(sentinel, "it remembers replicas or sentinels that no longer exist")));
+                .ifPresent(sentinel -> steps.add(
+                        new Reset(sentinel, "the sentinel remembers replicas or sentinels that no longer exist")));
     }
 }

@@ -71,7 +71,7 @@ final class PrimaryChoice {
                 .map(watches -> new Problem(
                         "WaitingForFailover",
                         "the primary at " + watches.get(0).ip() + " does not answer; " + watches.size()
-                                + " sentinels watch it and will promote a replica"));
+                                + " sentinels monitor it and will promote a replica"));
     }
 
     private boolean canFailOver(List<Watch> agreeing) {
@@ -138,9 +138,9 @@ final class PrimaryChoice {
     private static String explain(NodeView node) {
         return switch (node.state()) {
             case UP -> "is being deleted";
-            case LOADING -> "loads its data";
+            case LOADING -> "is loading its data";
             case DOWN, UNREACHABLE -> node.silence();
-            case FOREIGN -> "what answers at " + node.ip() + " refuses the password or is another Redis";
+            case FOREIGN -> "the server at " + node.ip() + " rejects the password or is a different Redis server";
             case UNUSED, STOPPED -> "is not ready";
         };
     }
@@ -155,20 +155,21 @@ final class PrimaryChoice {
                 .toList();
         if (newest.isEmpty() || rivals.size() > 1) {
             List<NodeView> equals = newest.isEmpty() ? view.up() : rivals;
-            return settle(equals, "these nodes hold data of different histories and none is known to be the later: ");
+            return settle(
+                    equals, "these nodes have diverged replication histories, and it is unknown which is the latest: ");
         }
         List<NodeView> leaders = lastLeaders(newest);
         if (leaders.stream().map(node -> node.data().replicationId()).distinct().count() > 1) {
             return settle(
                     leaders,
-                    "sentinels had promoted a node that is at another address now, while no operator looked; it is one"
-                            + " of these, and has the latest writes: ");
+                    "while the operator was not observing, the sentinels promoted a node whose address"
+                            + " has since changed. That node has the latest writes and is one of: ");
         }
         if (!view.wasFormed() && differ(newest)) {
             return settle(
                     newest.stream().filter(node -> !node.isBlank()).toList(),
-                    "these volumes of an earlier RedisCluster hold different data, and nothing says which is the"
-                            + " latest: ");
+                    "these volumes of a previous RedisCluster hold different data, and it is unknown"
+                            + " which is the latest: ");
         }
         Function<NodeView, Long> keys = node -> node.data().keys();
         NodeView best = newest.stream()
@@ -182,9 +183,8 @@ final class PrimaryChoice {
         if (leaders.contains(best) && equals.size() > 1) {
             return settle(
                     equals,
-                    best.pod()
-                            + " was the primary last seen, but others hold clearly more or have been promoted, and may"
-                            + " have taken its place since: ");
+                    best.pod() + " was the last known primary, but other nodes hold significantly more data or were"
+                            + " promoted, and may have replaced it: ");
         }
         return settle(List.of(best), "");
     }
@@ -228,8 +228,8 @@ final class PrimaryChoice {
                     "lead",
                     node,
                     concerned,
-                    "make " + node.pod() + " (" + node.data().keys() + " keys) the primary; what only " + others
-                            + " holds is lost then");
+                    "make " + node.pod() + " (" + node.data().keys()
+                            + " keys) the primary; any data that exists only on " + others + " will be lost");
             if (approval.isTaken(spec.approved())) {
                 return new Elected(node, approval.reason());
             }
@@ -241,7 +241,7 @@ final class PrimaryChoice {
                     .collect(Collectors.joining(", "));
             return new Undecided(new Problem(
                     "WaitingForNodes",
-                    "no primary is chosen before these have shown what data they hold: " + list,
+                    "no primary is chosen until these pods report what data they hold: " + list,
                     approvals));
         }
         String list = candidates.stream()
@@ -283,7 +283,7 @@ final class PrimaryChoice {
         if (!view.wasFormed() && allBlank) {
             return "the cluster is new and no node holds data";
         }
-        return "the sentinels know no living primary, and no other node holds more data ("
+        return "the sentinels know no running primary, and no other node holds more data ("
                 + best.data().keys() + " keys, offset " + best.data().offset() + ")";
     }
 }

@@ -60,9 +60,9 @@ public record ScaleIn(ClusterView view, TopologySpec spec, Optional<NodeView> pr
         int kept = podsNeeded() - spec.dataPods();
         return kept == 0
                 ? Optional.empty()
-                : Optional.of(
-                        "the last " + kept + " of the data pods can't go yet: the primary has to be one of the first "
-                                + spec.dataPods() + ", and these in sync with it");
+                : Optional.of("scale-in cannot remove the last " + kept
+                        + " of the Redis pods yet: the primary must be one of the first " + spec.dataPods()
+                        + ", and the remaining replicas must be in sync with it");
     }
 
     /**
@@ -83,8 +83,9 @@ public record ScaleIn(ClusterView view, TopologySpec spec, Optional<NodeView> pr
                 .filter(node -> node.data().offset() >= source.data().offset())
                 .findFirst();
         List<Step> steps = target.map(node -> List.<Step>of(
-                        new Promote(node, "it has copied the data of " + source.pod() + ", whose pod is one too many"),
-                        new Replicate(source, node, "its pod is one too many and goes")))
+                        new Promote(
+                                node, "the node has copied the data of " + source.pod() + ", which scale-in removes"),
+                        new Replicate(source, node, "scale-in removes its pod")))
                 .orElseGet(() -> plan.steps().stream()
                         .filter(step -> !(step instanceof LabelRole label
                                 && label.role().equals(Labels.PRIMARY)))

@@ -41,7 +41,7 @@ public final class TopologyHealth {
     private static Optional<String> lack(NodeView node, NodeView primary) {
         return silence(node)
                 .or(() -> !node.replicates(primary)
-                        ? Optional.of("does not follow " + primary.pod())
+                        ? Optional.of("does not replicate from " + primary.pod())
                         : node.data().linkUp()
                                 ? Optional.empty()
                                 : Optional.of("is not in sync with " + primary.pod()));
@@ -51,10 +51,10 @@ public final class TopologyHealth {
     private static Optional<String> silence(NodeView node) {
         return switch (node.state()) {
             case UNUSED, STOPPED -> Optional.of("is not ready");
-            case DOWN -> Optional.of("is not ready, no Redis listens");
+            case DOWN -> Optional.of("is not ready (Redis is not listening)");
             case UNREACHABLE -> Optional.of(node.silence());
-            case FOREIGN -> Optional.of("refuses the password or is another Redis");
-            case LOADING -> Optional.of("loads its data");
+            case FOREIGN -> Optional.of("rejects the password or is a different Redis server");
+            case LOADING -> Optional.of("is loading its data");
             case UP -> Optional.empty();
         };
     }
@@ -64,7 +64,7 @@ public final class TopologyHealth {
                 .filter(sentinel -> sentinel.watches(primary.ip()))
                 .count();
         if (watching < spec.sentinels()) {
-            missing.add(watching + " of " + spec.sentinels() + " sentinels watch " + primary.pod());
+            missing.add(watching + " of " + spec.sentinels() + " sentinels monitor " + primary.pod());
             return;
         }
         Set<String> others = view.nodes().stream()
@@ -75,7 +75,7 @@ public final class TopologyHealth {
                 .allMatch(watch -> watch.sentinels().size() >= spec.sentinels() - 1
                         && watch.replicas().containsAll(others));
         if (!complete) {
-            missing.add("the sentinels have not found all replicas and each other yet");
+            missing.add("the sentinels have not discovered all replicas and each other yet");
         }
     }
 }

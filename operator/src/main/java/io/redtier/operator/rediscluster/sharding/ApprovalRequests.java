@@ -17,8 +17,8 @@ final class ApprovalRequests {
                 "erase " + node.id(),
                 node.node(),
                 List.of(node.node()),
-                "erase " + node.pod() + " and let it begin anew; its "
-                        + node.node().data().keys() + " keys are lost then");
+                "erase " + node.pod() + " and reset it; its "
+                        + node.node().data().keys() + " keys will be lost");
     }
 
     /** To have all nodes forget one that is no pod of the RedisCluster. */
@@ -27,7 +27,7 @@ final class ApprovalRequests {
                 "forget " + foreigner.id(),
                 nodes.get(0).node(),
                 views(nodes),
-                "let all nodes forget the one at " + foreigner.ip());
+                "make all Redis nodes forget the node at " + foreigner.ip());
     }
 
     /**
@@ -42,7 +42,7 @@ final class ApprovalRequests {
                 "let go " + names(unseen) + " of " + pods,
                 unseen.get(0).node(),
                 List.of(),
-                "let " + names(unseen) + " go without a look at their data; their volumes stay");
+                "remove " + names(unseen) + " without checking their data; their volumes are kept");
     }
 
     /** To fail over to a replica although others may hold more. */
@@ -52,7 +52,7 @@ final class ApprovalRequests {
                 replica.node(),
                 concerned(replica, unseen),
                 "let " + replica.pod() + " (" + replica.node().data().keys() + " keys) take over slots " + slots
-                        + "; what only " + names(unseen) + " holds of them is lost then");
+                        + "; any data in these slots that exists only on " + names(unseen) + " will be lost");
     }
 
     /** To give slots to a node that has none of their keys. */
@@ -61,8 +61,8 @@ final class ApprovalRequests {
                 "give away " + slots,
                 owner.node(),
                 concerned(owner, unseen),
-                "give slots " + slots + " to " + owner.pod() + " without data; what " + names(unseen)
-                        + " holds of them is lost then");
+                "give slots " + slots + " to " + owner.pod() + " without data; any data in these slots on "
+                        + names(unseen) + " will be lost");
     }
 
     /** To give slots that belong to nobody to a node that holds keys of them. */

@@ -37,7 +37,8 @@ final class ClusterMeetPlanner {
         if (ids.size() < up.size()) {
             problems.add(new Problem(
                     "DuplicateNodeId",
-                    "two pods have the same node id, so a volume was copied; delete the pod and volume of the copy"));
+                    "two pods have the same node ID because a volume was copied; delete the pod and"
+                            + " volume of the copy"));
             return;
         }
         foreignNode().ifPresent(this::reportForeignNode);
@@ -57,7 +58,10 @@ final class ClusterMeetPlanner {
                 ShardNode node = up.get(i);
                 if (lackEachOthersAddress(node, other) && !isPlanned(node, other)) {
                     meets.add(new Meet(
-                            node, other, "each found somebody else at the other's address, and nobody tells them"));
+                            node,
+                            other,
+                            "each node found a different node at the other's address,"
+                                    + " and no third node corrects them"));
                 }
             }
         }
@@ -131,14 +135,14 @@ final class ClusterMeetPlanner {
             problems.add(new Problem(
                     "TwoHistories",
                     node.pod() + " claims slots " + node.slots()
-                            + " that others own, and they never knew each other: they are not brought together, for that"
-                            + " would erase the data of one. Delete the pod and volume whose data is not wanted",
+                            + " that belong to nodes it has never met. The operator does not join them, because"
+                            + " one side would lose its data. Delete the pod and volume whose data you do not need",
                     List.of(erase)));
             return;
         }
         String reason = neverMet
-                ? "they do not know each other"
-                : "they do not know each other's current address (" + hub.ip() + ", " + node.ip() + ")";
+                ? "the nodes do not know each other"
+                : "the nodes do not know each other's current address (" + hub.ip() + ", " + node.ip() + ")";
         meets.add(new Meet(hub, node, reason));
     }
 
@@ -171,8 +175,8 @@ final class ClusterMeetPlanner {
         problems.add(new Problem(
                 "ForeignNode",
                 "a node at " + foreigner.ip() + " (" + foreigner.id()
-                        + ") takes part and is no pod of this RedisCluster; nothing is changed while it does. If it"
-                        + " stays, run CLUSTER FORGET " + foreigner.id() + " on every node",
+                        + ") is a cluster member but not a pod of this RedisCluster, which blocks all changes."
+                        + " If this persists, run CLUSTER FORGET " + foreigner.id() + " on every node",
                 List.of(forget)));
     }
 }

@@ -102,8 +102,9 @@ final class FailoverPlanner {
         } else {
             takeOver(
                     newest(replicas),
-                    "the primary of slots " + slots + " is gone, the others can't elect one in its place, and no other"
-                            + " node holds more of its data");
+                    "the primary of slots " + slots
+                            + " is gone, the other primaries cannot elect a replacement, and no other node holds"
+                            + " more of its data");
         }
     }
 
@@ -120,9 +121,8 @@ final class FailoverPlanner {
         }
         problems.add(new Problem(
                 "WaitingForFailover",
-                replica.pod()
-                        + " is to take the place of its primary, which is gone, as soon as the others have told it"
-                        + " that slots " + moved + " are theirs now"));
+                replica.pod() + " will replace its lost primary as soon as it learns that slots " + moved
+                        + " now belong to other shards"));
     }
 
     /**
@@ -153,7 +153,7 @@ final class FailoverPlanner {
                     id,
                     spec.handoverPatienceMillis(),
                     "the process of the primary of slots " + slots
-                            + " has ended, and no other replica has more of its data"));
+                            + " has exited, and no other replica has more of its data"));
         }
     }
 
@@ -168,12 +168,14 @@ final class FailoverPlanner {
         }
         if (last == null || isDead(last)) {
             takeOver(
-                    newest(replicas), "its primary is gone, which was being given slots and may have had keys of them");
+                    newest(replicas),
+                    "its primary was lost while importing slots and may have held keys of those slots");
         } else {
             problems.add(new Problem(
                     "WaitingForFailover",
-                    "the node at " + last.ip() + ", which is being given slots, does not answer; if that stays, one of "
-                            + names(replicas) + " takes over"));
+                    "the node at " + last.ip()
+                            + ", which is importing slots, does not answer; if this persists, one of " + names(replicas)
+                            + " will take over"));
         }
     }
 
@@ -183,12 +185,15 @@ final class FailoverPlanner {
             problems.add(new Problem(
                     "WaitingForNodes",
                     "slots " + slots + " are owned by a node at " + last.ip() + " (" + id
-                            + ") that is no pod of this RedisCluster and still gave a sign of life a moment ago: they are"
-                            + " given to nobody while it does. If it stays, stop it, or run CLUSTER FORGET " + id
+                            + ") that is not a pod of this RedisCluster but was recently active. The slots are not"
+                            + " reassigned while that node is active. If this persists, stop the node, or run"
+                            + " CLUSTER FORGET " + id
                             + " on every node"));
         } else if (allPodsSeen()) {
             steps.add(forget(
-                    id, "every pod answers and none is it or holds a copy: slots " + slots + " are given away empty"));
+                    id,
+                    "all pods answer, and none is this node or holds a copy of its data: slots " + slots
+                            + " are reassigned without data"));
         } else {
             reassignUnseenSlots(id, slots);
         }
@@ -216,8 +221,8 @@ final class FailoverPlanner {
         return new Problem(
                 "WaitingForNodes",
                 "slots " + slots
-                        + " have no living owner and are given to nobody before these have shown what data they"
-                        + " hold: " + names(missing()),
+                        + " have no running owner and are not reassigned until these pods report what data they hold: "
+                        + names(missing()),
                 approvals);
     }
 
@@ -244,7 +249,7 @@ final class FailoverPlanner {
                     || UnfinishedMigrations.peerIds(ownership).contains(absent.getKey())
                     || !isDead(last);
             if (!isNeeded) {
-                forgets.add(forget(absent.getKey(), "no pod is it any more"));
+                forgets.add(forget(absent.getKey(), "no pod has this node ID any more"));
             }
         }
     }

@@ -68,7 +68,8 @@ final class ReplicaPlanner {
                     steps.add(new Attach(
                             replica,
                             shard.primary(),
-                            "it follows " + replica.node().data().primaryHost() + ", where its primary no longer is"));
+                            "the node replicates from " + replica.node().data().primaryHost()
+                                    + ", which is no longer the address of its primary"));
                 }
             }
         }
@@ -126,7 +127,8 @@ final class ReplicaPlanner {
                 .flatMap(shard -> shard.replicas().stream()
                         .filter(node -> betterShard(targetShards, node, shard).isPresent()))
                 .findFirst()
-                .map(node -> new Release(node, "another shard's replica is further from the copies of its shard"));
+                .map(node -> new Release(
+                        node, "swapping it with a replica of another shard spreads the copies of its shard better"));
     }
 
     private Optional<Shard> betterShard(TargetShards targetShards, ShardNode node, Shard shard) {
@@ -146,7 +148,7 @@ final class ReplicaPlanner {
      */
     private void attach(ShardNode node, Shard shard) {
         String reason = shard.slots().isEmpty()
-                ? "a shard is to be added, and this is to be its replica"
+                ? "the node will be a replica of a new shard"
                 : "the shard of slots " + shard.slots() + " lacks a replica";
         if (!node.primaryId().isEmpty()) {
             steps.add(new Release(node, reason));
@@ -179,8 +181,8 @@ final class ReplicaPlanner {
         problems.add(new Problem(
                 "DataAtRisk",
                 node.pod() + " holds " + node.node().data().keys()
-                        + " keys and owns no slots: it is not attached, for that would erase them. Delete the pod and volume"
-                        + " of " + node.pod() + " if its data is not wanted",
+                        + " keys but owns no slots. It is not attached as a replica, because that would erase"
+                        + " the keys. Delete the pod and volume of " + node.pod() + " if you do not need its data",
                 List.of(erase)));
     }
 
@@ -188,15 +190,15 @@ final class ReplicaPlanner {
     private void reconnect(Shard shard) {
         shard.replicas().stream()
                 .filter(replica -> !shard.isInSync(replica) && replica.knowsAddressOf(shard.primary()))
-                .forEach(replica -> steps.add(
-                        new Attach(replica, shard.primary(), "a shard is to be added, and this is not in sync yet")));
+                .forEach(replica -> steps.add(new Attach(
+                        replica, shard.primary(), "a shard is being added, and this replica is not in sync yet")));
     }
 
     /** A node that can become the primary of the new shard; best a replica of a primary without slots. */
     private Optional<Step> release(TargetShards targetShards, List<ShardNode> free) {
         return Stream.concat(free.stream().filter(node -> !node.primaryId().isEmpty()), spares(targetShards))
                 .findFirst()
-                .map(node -> new Release(node, "a shard is to be added, and no other needs it as a replica"));
+                .map(node -> new Release(node, "a shard is being added, and no other shard needs this replica"));
     }
 
     /**
@@ -211,9 +213,9 @@ final class ReplicaPlanner {
                                 node, shardOf(targetShards, node).membersBut(node))))
                 .map(node -> new Release(
                         node,
-                        "its shard has a replica too many, the one of "
+                        "its shard has an extra replica, and the shard of "
                                 + (poor.slots().isEmpty() ? poor.primary().pod() : "slots " + poor.slots())
-                                + " lacks one"));
+                                + " lacks a replica"));
     }
 
     private static Shard shardOf(TargetShards targetShards, ShardNode replica) {
@@ -249,7 +251,7 @@ final class ReplicaPlanner {
                             replica.get(),
                             shard.primary(),
                             spec.handoverPatienceMillis(),
-                            "this pod is one too many and goes"));
+                            "scale-in removes the primary's pod"));
                 }
             }
         }

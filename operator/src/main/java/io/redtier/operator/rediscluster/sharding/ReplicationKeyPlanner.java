@@ -24,19 +24,20 @@ final class ReplicationKeyPlanner {
         for (Shard shard : ownership.shards()) {
             ShardNode primary = shard.primary();
             if (primary.key().isEmpty() || isKeyOfAnother(primary, primaries)) {
-                steps.add(
-                        new RenewKey(primary, "its shard has no key of its own, or one from before the last rotation"));
+                steps.add(new RenewKey(
+                        primary, "its shard has no dedicated replication key, or the key predates the last rotation"));
                 continue; // The replicas stay connected, and get it next.
             }
             shard.replicas().stream()
                     .filter(replica -> !replica.key().equals(primary.key()))
-                    .forEach(replica ->
-                            steps.add(new ShareKey(replica, primary, "a replica needs it to copy its primary")));
+                    .forEach(replica -> steps.add(
+                            new ShareKey(replica, primary, "the replica needs the key to replicate from its primary")));
         }
         ownership.free().stream()
                 .filter(node -> !erased.contains(node))
                 .filter(node -> node.primaryId().isEmpty() && isKeyOfAnother(node, primaries))
-                .forEach(node -> steps.add(new RenewKey(node, "it has the key of a shard that it is not in")));
+                .forEach(node -> steps.add(
+                        new RenewKey(node, "the node has the replication key of a shard that it does not belong to")));
         return steps;
     }
 

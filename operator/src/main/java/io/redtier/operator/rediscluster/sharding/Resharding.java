@@ -55,11 +55,11 @@ public final class Resharding {
                 .findFirst()
                 .map(memory -> new Problem(
                         REFUSED,
-                        "the data of all shards, " + mebibytes(data) + ", does not fit into " + spec.shards()
+                        "the data of all shards (" + mebibytes(data) + ") does not fit into " + spec.shards()
                                 + " primaries: each would hold " + mebibytes(each) + " and may use " + FULL_PERCENT
                                 + " % of its " + mebibytes(memory.maxBytes())
-                                + " (spec.memory). No slot is moved. Write shards: "
-                                + shardsFor(data, memory) + ", or more memory, or delete keys"));
+                                + " (spec.memory). No slots are moved. Set shards: "
+                                + shardsFor(data, memory) + ", add memory, or delete keys"));
     }
 
     private int shardsFor(long data, NodeMemory memory) {
@@ -102,9 +102,9 @@ public final class Resharding {
     private Step move(SlotMove slotMove) {
         Shard to = slotMove.to();
         String reason = targetShards.leaving().contains(slotMove.from())
-                ? "the shard of " + slotMove.from().primary().pod() + " is given up"
+                ? "the shard of " + slotMove.from().primary().pod() + " is being removed"
                 : to.primary().pod() + " owns " + to.slots().count() + " of the " + slotMove.share()
-                        + " slots that are its share";
+                        + " slots that it should own";
         return new MoveSlots(
                 slotMove.from().primary(),
                 to.primary(),

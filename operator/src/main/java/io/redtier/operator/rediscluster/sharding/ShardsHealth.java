@@ -52,10 +52,10 @@ public final class ShardsHealth {
     private static Optional<String> problem(ShardNode node, SlotOwnership ownership) {
         return switch (node.node().state()) {
             case UNUSED, STOPPED -> Optional.of("is not ready");
-            case DOWN -> Optional.of("is not ready, no Redis listens");
+            case DOWN -> Optional.of("is not ready (Redis is not listening)");
             case UNREACHABLE -> Optional.of(node.node().silence());
-            case FOREIGN -> Optional.of("refuses the password or is another Redis");
-            case LOADING -> Optional.of("loads its data");
+            case FOREIGN -> Optional.of("rejects the password or is a different Redis server");
+            case LOADING -> Optional.of("is loading its data");
             case UP -> problemOfLiving(node, ownership);
         };
     }
@@ -66,17 +66,17 @@ public final class ShardsHealth {
             return Optional.of("has no shard yet");
         }
         if (!node.stateOk()) {
-            return Optional.of("sees no majority of the primaries");
+            return Optional.of("cannot reach a majority of the primaries");
         }
         if (node != shard.get().primary() && !shard.get().isInSync(node)) {
             return Optional.of("is not in sync with " + shard.get().primary().pod());
         }
         if (!node.migratingSlots().isEmpty()) {
-            return Optional.of("has slots that are on their way");
+            return Optional.of("has slots that are being migrated");
         }
         Optional<ClusterNodesEntry> failed =
                 node.entries().stream().filter(ClusterNodesEntry::failed).findFirst();
-        return failed.map(entry -> "takes the node at " + entry.ip() + " for failed");
+        return failed.map(entry -> "reports the node at " + entry.ip() + " as failed");
     }
 
     /** What the nodes have yet to tell each other: a client that asks now may take the cluster for incomplete. */
@@ -86,12 +86,12 @@ public final class ShardsHealth {
                 .reduce(Slots.NONE, Slots::and)
                 .count();
         if (known < ownership.served()) {
-            return Optional.of("has heard of the owners of " + known + " slots only");
+            return Optional.of("knows the owners of only " + known + " slots");
         }
         return ownership.shards().stream()
                 .map(Shard::primary)
                 .filter(other -> ownership.isPrimary(node) && !node.canOverrideEpochOf(other))
                 .findFirst()
-                .map(other -> "has not heard of the epoch of " + other.pod() + " yet");
+                .map(other -> "has not learned the config epoch of " + other.pod() + " yet");
     }
 }

@@ -156,8 +156,9 @@ public final class ShardsPlanner {
                         + ownership.disputedOwners().stream()
                                 .map(ShardNode::pod)
                                 .collect(Collectors.joining(", "))
-                        + " by what others say, but not by its own word: they are given to nobody else before all agree. If"
-                        + " that stays, give them back to their owner there (CLUSTER ADDSLOTS)");
+                        + " according to other nodes, but the owner does not claim them. The slots are not"
+                        + " reassigned until all nodes agree. If this persists, run CLUSTER ADDSLOTS for these"
+                        + " slots on their owner");
     }
 
     /** Assigns slots without an owner to new primaries; where there are enough, to the one with the fewest slots. */
@@ -182,12 +183,12 @@ public final class ShardsPlanner {
         }
         if (chosen.isEmpty()) {
             Shard smallest = ownership.smallest().orElseThrow();
-            steps.add(new AddSlots(smallest.primary(), ownership.unassigned(), "they belong to nobody"));
+            steps.add(new AddSlots(smallest.primary(), ownership.unassigned(), "the slots are unassigned"));
             return;
         }
         String reason = primaries.isEmpty()
-                ? "the cluster is new, no node owns slots or holds data"
-                : "they belong to nobody and a shard is missing";
+                ? "the cluster is new, and no node owns slots or holds data"
+                : "the slots are unassigned and a shard is missing";
         List<Slots> parts = ownership.unassigned().split(chosen.size());
         for (int i = 0; i < chosen.size(); i++) {
             steps.add(new AddSlots(chosen.get(i), parts.get(i), reason));
@@ -210,8 +211,8 @@ public final class ShardsPlanner {
         }
         problems.add(new Problem(
                 "WaitingForNodes",
-                "slots " + ownership.unassigned() + " belong to nobody; they are given away when all " + spec.pods()
-                        + " nodes answer, for one of them may own them",
+                "slots " + ownership.unassigned() + " have no known owner; they will be assigned when all "
+                        + spec.pods() + " nodes answer, because one of these nodes may own them",
                 approval.stream().toList()));
     }
 
@@ -228,9 +229,9 @@ public final class ShardsPlanner {
             problems.add(new Problem(
                     "DataAtRisk",
                     keeper.pod() + " holds " + keeper.node().data().keys()
-                            + " keys of slots that belong to nobody: give it those slots (CLUSTER ADDSLOTS, after CLUSTER"
-                            + " FAILOVER TAKEOVER where it is a replica), or delete its pod and volume if its data is"
-                            + " not wanted",
+                            + " keys in unassigned slots. Assign these slots to it (CLUSTER ADDSLOTS, after"
+                            + " CLUSTER FAILOVER TAKEOVER if it is a replica), or delete its pod and volume if you"
+                            + " do not need its data",
                     isPrimary ? List.of(own, erase) : List.of(erase)));
         }
     }
@@ -256,10 +257,10 @@ public final class ShardsPlanner {
     private void label(Shard shard, ShardNode node) {
         String role = node == shard.primary() ? Labels.PRIMARY : Labels.REPLICA;
         if (!node.node().roleLabel().equals(role)) {
-            steps.add(new LabelRole(node.node(), role, "it is the " + role + " of shard " + shard.number()));
+            steps.add(new LabelRole(node.node(), role, "the node is the " + role + " of shard " + shard.number()));
         }
         if (!node.shardLabel().equals(String.valueOf(shard.number()))) {
-            steps.add(new LabelShard(node, shard.number(), "it holds slots " + shard.slots()));
+            steps.add(new LabelShard(node, shard.number(), "the node holds slots " + shard.slots()));
         }
     }
 }

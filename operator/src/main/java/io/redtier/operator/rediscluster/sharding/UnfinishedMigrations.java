@@ -76,16 +76,22 @@ final class UnfinishedMigrations {
         }
         List<Step> steps = new ArrayList<>();
         concessions.forEach((pair, slots) -> steps.add(new Concede(
-                pair.one(), pair.other(), Slots.of(slots), "they were moved, and it was not told that it is done")));
+                pair.one(),
+                pair.other(),
+                Slots.of(slots),
+                "the slots were migrated, but the source node was not told that the migration finished")));
         settlements.forEach((pair, slots) -> steps.add(new Settle(
-                pair.one(), Slots.of(slots), without(pair), "whoever was to get them is gone or has them not")));
+                pair.one(),
+                Slots.of(slots),
+                without(pair),
+                "the target of the migration is gone or does not have the slots")));
         moves.forEach((pair, slots) -> steps.add(new MoveSlots(
                 pair.one(),
                 pair.other(),
                 Slots.of(slots),
                 without(pair),
                 spec.largestKeyBytes(),
-                "their move was begun, and clients do not find all of their keys before it is finished")));
+                "the migration of these slots has started, and clients cannot find all keys until it finishes")));
         return steps;
     }
 

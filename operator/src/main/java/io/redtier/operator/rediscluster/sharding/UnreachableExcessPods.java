@@ -34,9 +34,9 @@ record UnreachableExcessPods(ShardsView view, ShardsSpec spec) {
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         "WaitingForNodes",
-                        "too many, and do not show what data they hold: " + pods
-                                + ". Before they do, no pod that is too many goes or hands over. See why they do not run"
-                                + " (kubectl describe pod)",
+                        "scale-in is blocked until these excess pods report what data they hold: " + pods
+                                + ". Until then, no excess pod is removed or switched over. Check why they are not"
+                                + " running (kubectl describe pod)",
                         letGo().stream().toList()));
     }
 

@@ -63,7 +63,7 @@ public final class ClusterConditions {
                     READY, found.barrier().get().reason(), found.barrier().get().message());
         }
         if (found.isHealthy()) {
-            return isTrue(READY, "Serving", found.whoServes() + ", all nodes serve");
+            return isTrue(READY, "Serving", found.whoServes() + ", all nodes are serving");
         }
         if (isForming(before)) {
             return isFalse(READY, FORMING, "the cluster is being formed: " + missing(cluster, found));
@@ -74,19 +74,20 @@ public final class ClusterConditions {
                         ? isFalse(
                                 READY,
                                 "SlotsUnserved",
-                                "not every slot has a primary that serves: " + missing(cluster, found))
-                        : isFalse(READY, "NoPrimary", "nobody takes writes: " + missing(cluster, found));
+                                "some slots have no serving primary: " + missing(cluster, found))
+                        : isFalse(READY, "NoPrimary", "no node accepts writes: " + missing(cluster, found));
     }
 
     private static StatusCondition progressing(RedisCluster cluster, ClusterState found, RedisClusterStatus before) {
         if (ClusterSpec.isPaused(cluster)) {
-            return isFalse(PROGRESSING, "Paused", "spec.paused is set: nothing is done before it is removed");
+            return isFalse(
+                    PROGRESSING, "Paused", "spec.paused is set: the operator makes no changes until it is removed");
         }
         String steps = found.plan().steps().stream().map(Step::describe).collect(Collectors.joining(", "));
         if (found.rollingOut()) {
             String how = found.rollout().rollingUpdate().describe();
             if (steps.isEmpty() && found.observation().approvalNeeded().isPresent()) {
-                return isFalse(PROGRESSING, SoleCopies.REASON, how + "; a person has to allow the rest");
+                return isFalse(PROGRESSING, SoleCopies.REASON, how + "; the rest of the rollout needs your approval");
             }
             return isTrue(PROGRESSING, "RollingOut", (steps.isEmpty() ? how : how + "; next: " + steps) + later(found));
         }
@@ -96,7 +97,7 @@ public final class ClusterConditions {
         if (!found.isHealthy() && isForming(before)) {
             return isTrue(PROGRESSING, FORMING, missing(cluster, found));
         }
-        return isFalse(PROGRESSING, "Settled", "nothing is being changed" + later(found));
+        return isFalse(PROGRESSING, "Settled", "no changes are in progress" + later(found));
     }
 
     private static String later(ClusterState found) {
@@ -125,14 +126,14 @@ public final class ClusterConditions {
         }
         if (found.observation().resizing()) {
             return ClusterSpec.isSharded(cluster)
-                    ? isFalse(DEGRADED, "Resharding", "shards are being added or given up, every slot has its replicas")
+                    ? isFalse(DEGRADED, "Resharding", "shards are being added or removed; every slot has its replicas")
                     : isFalse(DEGRADED, "ScalingIn", String.join("; ", found.shortcomings()));
         }
         boolean isPlanned = found.rollingOut()
                 && found.rollout().rollingUpdate().troubles().isEmpty()
                 && found.observation().quorum().problem().isEmpty();
         return found.isHealthy() || isForming(before) || isPlanned
-                ? isFalse(DEGRADED, "AsExpected", "nothing is missing that was there before")
+                ? isFalse(DEGRADED, "AsExpected", "no redundancy has been lost unexpectedly")
                 : isTrue(DEGRADED, "RedundancyLost", missing(cluster, found));
     }
 
@@ -157,7 +158,7 @@ public final class ClusterConditions {
 
     private static StatusCondition topologyHealthy(ClusterState found) {
         return found.shortcomings().isEmpty()
-                ? isTrue(TOPOLOGY_HEALTHY, "Complete", "every node has its place")
+                ? isTrue(TOPOLOGY_HEALTHY, "Complete", "every Redis node has its expected role")
                 : isFalse(TOPOLOGY_HEALTHY, "Incomplete", String.join("; ", found.shortcomings()));
     }
 
@@ -186,8 +187,8 @@ public final class ClusterConditions {
                     CONFIGURATION_APPLIED,
                     PODS_FAILING,
                     String.join("; ", troubles)
-                            + ". Correct the spec (version, image, resources, config) or what it names; for more see:"
-                            + " kubectl describe pods -l " + Labels.CLUSTER + "="
+                            + ". Correct the spec (version, image, resources, config) or the objects that it"
+                            + " references; for details, run: kubectl describe pods -l " + Labels.CLUSTER + "="
                             + cluster.getMetadata().getName() + " -n "
                             + cluster.getMetadata().getNamespace()
                             + held(cluster, found));
@@ -206,10 +207,11 @@ public final class ClusterConditions {
             return isFalse(
                     CONFIGURATION_APPLIED,
                     MaintenanceStep.CONDITION,
-                    "part of it waits for the maintenance window; see the condition " + MaintenanceStep.CONDITION);
+                    "some changes are waiting for the maintenance window; see the condition "
+                            + MaintenanceStep.CONDITION);
         }
         if (found.rollingOut()) {
-            return isFalse(CONFIGURATION_APPLIED, "RollingOut", "not all pods run with it yet");
+            return isFalse(CONFIGURATION_APPLIED, "RollingOut", "not all pods run with the new configuration yet");
         }
         return remark.map(error -> isFalse(CONFIGURATION_APPLIED, error.reason(), error.message()))
                 .orElseGet(() -> isTrue(
@@ -226,8 +228,8 @@ public final class ClusterConditions {
 
     private static String rolledBack(RedisCluster cluster, Refusal refusal) {
         // Of a long message only the beginning and the last sentence are in the condition.
-        return "taken back: " + refusal.failure()
-                + ". The data pods run with the previous template. To have the same tried once more: "
+        return "rolled back: " + refusal.failure()
+                + ". The Redis pods run with the previous template. To retry the same change: "
                 + approval(cluster, refusal.id()) + ". Correct the spec (version, image, resources, config)";
     }
 
@@ -239,7 +241,7 @@ public final class ClusterConditions {
                 .collect(Collectors.joining(", "));
         return pods.isEmpty()
                 ? Optional.empty()
-                : Optional.of("not created yet: " + pods + "; if that lasts, see: kubectl describe statefulset "
+                : Optional.of("pods not created yet: " + pods + "; if this persists, run: kubectl describe statefulset "
                         + ClusterNames.primary(cluster) + " -n "
                         + cluster.getMetadata().getNamespace());
     }
@@ -269,6 +271,6 @@ public final class ClusterConditions {
         if (all.isEmpty() && !unready.isEmpty()) {
             all.add("not ready: " + unready);
         }
-        return all.isEmpty() ? "changes are on their way" : String.join("; ", all);
+        return all.isEmpty() ? "changes are in progress" : String.join("; ", all);
     }
 }

@@ -194,10 +194,10 @@ public class ClusterEvents {
         if (is != null && was == null) {
             all.add(normal("FormedCluster", is + " is the first primary"));
         } else if (is != null && !is.equals(was)) {
-            all.add(normal("PrimaryChanged", "from " + was + " to " + is));
+            all.add(normal("PrimaryChanged", "the primary changed from " + was + " to " + is));
         }
         if (now.getPhase() == Phase.Ready && before.getPhase() != Phase.Ready) {
-            all.add(normal("Ready", is + " takes writes, " + now.getReadyReplicas() + " replicas are in sync"));
+            all.add(normal("Ready", is + " accepts writes, " + now.getReadyReplicas() + " replicas are in sync"));
         }
     }
 

@@ -91,26 +91,26 @@ public class ClusterMetrics {
                 backupUnhealthy,
                 List.of(
                         Gauge.builder("redtier.rediscluster.ready", ready, AtomicInteger::get)
-                                .description("1 while clients can write, else 0")
+                                .description("1 if clients can write, otherwise 0")
                                 .tags(tags(cluster))
                                 .register(registry),
                         Gauge.builder("redtier.rediscluster.ready.replicas", replicas, AtomicInteger::get)
-                                .description("replicas that are ready and in sync with the primary")
+                                .description("Number of replicas that are ready and in sync with the primary")
                                 .tags(tags(cluster))
                                 .register(registry),
                         Gauge.builder("redtier.rediscluster.certificate.end", certificateEnd, AtomicLong::get)
                                 .baseUnit("seconds")
-                                .description("when the first certificate ends, as Unix time; 0 without TLS")
+                                .description("Earliest certificate expiry, as Unix time; 0 without TLS")
                                 .tags(tags(cluster))
                                 .register(registry),
                         Gauge.builder("redtier.rediscluster.last.backup", lastBackup, AtomicLong::get)
                                 .baseUnit("seconds")
-                                .description("when the last verified backup began, as Unix time; 0 without any")
+                                .description("Start of the last verified backup, as Unix time; 0 if there is none")
                                 .tags(tags(cluster))
                                 .register(registry),
                         Gauge.builder("redtier.rediscluster.backup.unhealthy", backupUnhealthy, AtomicInteger::get)
-                                .description(
-                                        "1 while spec.backup asks for backups and the last one that was due is missing")
+                                .description("1 if spec.backup schedules backups and the last backup that was due"
+                                        + " is missing, otherwise 0")
                                 .tags(tags(cluster))
                                 .register(registry)));
     }

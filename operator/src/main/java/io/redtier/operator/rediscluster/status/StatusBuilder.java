@@ -100,7 +100,8 @@ final class StatusBuilder {
                         StatusCondition.isUnknown(
                                 ClusterConditions.READY,
                                 "NotObserved",
-                                "nobody has looked at the nodes for a while, and this is the previous status: " + why),
+                                "the operator has not checked the Redis nodes recently, so this status may be stale: "
+                                        + why),
                         now));
     }
 

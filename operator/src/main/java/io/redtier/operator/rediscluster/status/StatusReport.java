@@ -96,7 +96,7 @@ public class StatusReport {
             context.resourceOperations().serverSideApplyPrimaryStatus(withStatusOnly(cluster, status));
             cluster.setStatus(status);
         } catch (KubernetesClientException e) {
-            LOG.infof("What is found and planned is not in the status yet: %s", e.getMessage());
+            LOG.infof("Could not write the observed state and the plan to the status yet: %s", e.getMessage());
         }
     }
 
@@ -163,7 +163,7 @@ public class StatusReport {
         try {
             outdated(cluster, why).ifPresent(context.resourceOperations()::serverSideApplyPrimaryStatus);
         } catch (KubernetesClientException e) {
-            LOG.infof("The status of a RedisCluster does not say yet that it is old: %s", e.getMessage());
+            LOG.infof("Could not mark the status of a RedisCluster as stale yet: %s", e.getMessage());
         }
     }
 

@@ -85,20 +85,20 @@ public class TopologyMetrics {
 
         Meters(MeterRegistry registry, Tags tags) {
             uncoveredSlots = Gauge.builder("redtier.rediscluster.uncovered.slots", uncovered, AtomicInteger::get)
-                    .description("slots that nobody serves; mode Cluster")
+                    .description("Number of slots that no node serves (Cluster mode)")
                     .tags(tags)
                     .register(registry);
             failoverUnavailable = Gauge.builder(
                             "redtier.rediscluster.failover.unavailable", noFailover, AtomicInteger::get)
-                    .description("1 while too few sentinels work to replace the primary, else 0")
+                    .description("1 if too few sentinels are working to fail over the primary, otherwise 0")
                     .tags(tags)
                     .register(registry);
             failovers = Counter.builder("redtier.rediscluster.unplanned.failovers")
-                    .description("primaries that failed and were replaced")
+                    .description("Number of primaries that failed and were replaced")
                     .tags(tags)
                     .register(registry);
             pods = MultiGauge.builder("redtier.rediscluster.pod.ready")
-                    .description("1 while a data pod serves, and is in sync if it is a replica, else 0")
+                    .description("1 if the Redis pod is serving and, for a replica, in sync; otherwise 0")
                     .tags(tags)
                     .register(registry);
         }

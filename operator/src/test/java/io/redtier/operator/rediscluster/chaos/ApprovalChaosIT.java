@@ -110,7 +110,7 @@ class ApprovalChaosIT {
 
                 Predicate<ClusterUnderTest> isHeldBack =
                         cluster -> isDegraded(cluster, "ForeignNode") && isKnownToAll(cluster, address);
-                String act = "let all nodes forget the one at " + Pattern.quote(address);
+                String act = "make all Redis nodes forget the node at " + Pattern.quote(address);
                 String outdated = offered(shop, isHeldBack, act, "");
                 assertNothingComesOf(UNKNOWN, shop, isHeldBack);
                 replace(

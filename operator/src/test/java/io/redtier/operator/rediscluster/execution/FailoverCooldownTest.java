@@ -54,7 +54,7 @@ class FailoverCooldownTest {
 
     private static Handover from(String primaryId) {
         return new Handover(
-                node("shop-0", 0, "cc"), node("shop-6", 6, primaryId), 6_000, "this pod is one too many and goes");
+                node("shop-0", 0, "cc"), node("shop-6", 6, primaryId), 6_000, "scale-in removes the primary's pod");
     }
 
     private static ShardNode node(String pod, int ordinal, String id) {

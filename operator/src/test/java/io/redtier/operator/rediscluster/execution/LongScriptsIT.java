@@ -45,8 +45,8 @@ class LongScriptsIT {
             }
             script.join();
             assertThat(shop.condition("SlowScript").get().getMessage())
-                    .startsWith("shop-0 answered nobody for ")
-                    .contains("EVAL of user guest at 127.", "which was ended");
+                    .startsWith("shop-0 was blocked for ")
+                    .contains("EVAL of user guest at 127.", "the script was killed");
             shop.awaitEvents("ScriptKilled");
             shop.awaitHealthy();
             shop.awaitData(10);

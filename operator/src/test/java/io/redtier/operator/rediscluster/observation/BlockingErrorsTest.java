@@ -25,8 +25,9 @@ class BlockingErrorsTest {
         assertThat(nameConflict(conflict("services", "catalog"), service("other")))
                 .contains(new BlockingError(
                         "NameTaken",
-                        "not this RedisCluster's, which needs the name: Service catalog in namespace shop."
-                                + " Delete or rename that, or create the RedisCluster under another name"));
+                        "a name that this RedisCluster needs is taken by an object that it does not own:"
+                                + " Service catalog in namespace shop. Delete or rename that object, or create the"
+                                + " RedisCluster under another name"));
         assertThat(nameConflict(conflict("services", "catalog"), service(null))).isPresent();
     }
 
@@ -98,9 +99,10 @@ class BlockingErrorsTest {
         assertThat(BlockingErrors.refusal(List.of(invalid, answer(403, "exceeded quota: small"), invalid)))
                 .contains(new BlockingError(
                         "ApplyRefused",
-                        "the API server refuses a part of what the spec asks for, the rest is applied: StatefulSet.apps"
-                                + " \"cache\" is invalid: requests: must be less than or equal to memory limit; exceeded"
-                                + " quota: small. Correct the spec, or what forbids it; it is tried again by itself"));
+                        "the API server rejected part of the spec (the rest is applied): StatefulSet.apps"
+                                + " \"cache\" is invalid: requests: must be less than or equal to memory limit;"
+                                + " exceeded quota: small. Correct the spec or the rule that forbids it; the operator"
+                                + " retries automatically"));
     }
 
     @ParameterizedTest

@@ -79,7 +79,7 @@ class ClusterObservationTest {
 
         assertThat(asked(0, now.plusSeconds(60)))
                 .extracting(Step::describe, Step::reason)
-                .containsExactly(tuple("Failover from shop-0", "a person asks for it"));
+                .containsExactly(tuple("Failover from shop-0", "an administrator requested a switchover"));
         assertThat(asked(1, now.plusSeconds(60))).as("it is done").isEmpty();
         assertThat(asked(0, now.plusSeconds(600)))
                 .as("later the pod may be the primary again")

@@ -23,9 +23,10 @@ class NodeSpreadTest {
     @Test
     void namesTheNodeThatHasAllAndWhatToDo() {
         assertThat(look(List.of("a", "a", "a"), List.of("a", "a", "a")))
-                .isEqualTo("False OneNode all copies and all sentinels on node a: a loss of the node is a loss of all."
-                        + " They are moved when another node takes pods; by hand: kubectl delete pod -n shop shop-1 shop-sentinel-1"
-                        + " shop-sentinel-2");
+                .isEqualTo("False OneNode all copies and all sentinels on node a: if that Kubernetes node"
+                        + " fails, all of them are lost. The pods are moved when another Kubernetes node is"
+                        + " available; to move them manually: kubectl delete pod -n shop shop-1"
+                        + " shop-sentinel-1 shop-sentinel-2");
         assertThat(look(List.of("a", "b", "a"), List.of("c", "c", "c")))
                 .startsWith("False OneNode all sentinels on node c:")
                 .endsWith("kubectl delete pod -n shop shop-sentinel-1 shop-sentinel-2");
@@ -48,7 +49,7 @@ class NodeSpreadTest {
         cluster.getSpec().getScheduling().getNode().setSpread(Spread.None);
 
         assertThat(look(List.of("a", "a", "a"), List.of("a", "b", "a")))
-                .endsWith("Write spec.scheduling.node.spread: Preferred");
+                .endsWith("Set spec.scheduling.node.spread: Preferred");
     }
 
     @Test

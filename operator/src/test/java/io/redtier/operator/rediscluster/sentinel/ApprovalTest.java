@@ -48,8 +48,8 @@ class ApprovalTest {
         assertThat(approvals)
                 .extracting(ApprovalRequest::what)
                 .containsExactly(
-                        "make shop-0 (10 keys) the primary; what only shop-1 holds is lost then",
-                        "make shop-1 (10 keys) the primary; what only shop-0 holds is lost then");
+                        "make shop-0 (10 keys) the primary; any data that exists only on shop-1 will be lost",
+                        "make shop-1 (10 keys) the primary; any data that exists only on shop-0 will be lost");
 
         Plan plan = Planner.plan(rivals().view(), allowing(approvals.get(1).id()));
 
@@ -67,7 +67,7 @@ class ApprovalTest {
                 Planner.plan(views.view(), persistent).problems().get(0).approvals();
         assertThat(approvals)
                 .extracting(ApprovalRequest::what)
-                .containsExactly("make shop-1 (3 keys) the primary; what only shop-2 holds is lost then");
+                .containsExactly("make shop-1 (3 keys) the primary; any data that exists only on shop-2 will be lost");
 
         TopologySpec allowed = new TopologySpec(
                 "shop", 3, 3, Views.spec().settings(), true, approvals.get(0).id());
@@ -81,8 +81,8 @@ class ApprovalTest {
                 .as("one answer is enough, though there are two questions")
                 .extracting(ApprovalRequest::what)
                 .containsExactly(
-                        "make shop-0 (10 keys) the primary; what only shop-1, shop-2 holds is lost then",
-                        "make shop-1 (10 keys) the primary; what only shop-0, shop-2 holds is lost then");
+                        "make shop-0 (10 keys) the primary; any data that exists only on shop-1, shop-2 will be lost",
+                        "make shop-1 (10 keys) the primary; any data that exists only on shop-0, shop-2 will be lost");
         Views loading = views.copy().node(Views.silent(2, NodeView.State.LOADING));
         assertThat(Planner.plan(loading.view(), allowed).primary())
                 .as("it shows its data in a moment")
@@ -154,7 +154,8 @@ class ApprovalTest {
         IntStream.range(0, 3)
                 .forEach(i -> views.sentinels.add(Views.sentinel(i, Views.watch(i, Views.ip(i == 0 ? 1 : 0), 5))));
         ApprovalRequest approval = offers(views).get(0);
-        assertThat(approval.what()).contains("let all sentinels watch shop-0", "what only shop-1 holds");
+        assertThat(approval.what())
+                .contains("make all sentinels monitor shop-0", "any data that exists only on shop-1 will be lost");
 
         Plan plan = Planner.plan(views.view(), allowing(approval.id()));
 

@@ -32,7 +32,7 @@ class ReshardingTest {
         List<Step> first = plan(model).steps();
         assertThat(first).singleElement().satisfies(step -> {
             assertThat(step.describe()).isEqualTo("Replicate shop-7 from shop-6");
-            assertThat(step.reason()).isEqualTo("a shard is to be added, and this is to be its replica");
+            assertThat(step.reason()).isEqualTo("the node will be a replica of a new shard");
         });
         execute(model);
         assertThat(plan(model).steps())
@@ -47,7 +47,7 @@ class ReshardingTest {
                 .first()
                 .satisfies(step -> {
                     assertThat(step.describe()).isEqualTo("MoveSlots 4097-5460 (1364) from shop-0 to shop-6");
-                    assertThat(step.reason()).isEqualTo("shop-6 owns 3 of the 4096 slots that are its share");
+                    assertThat(step.reason()).isEqualTo("shop-6 owns 3 of the 4096 slots that it should own");
                 });
         execute(model);
 
@@ -77,9 +77,9 @@ class ReshardingTest {
         assertThat(refused.problems())
                 .containsExactly(new Problem(
                         "ScaleInRefused",
-                        "the data of all shards, 316 MiB, does not fit into 3 primaries: each would hold 106 MiB and may"
-                                + " use 90 % of its 100 MiB (spec.memory). No slot is moved. Write shards: 4, or more"
-                                + " memory, or delete keys"));
+                        "the data of all shards (316 MiB) does not fit into 3 primaries: each would hold 106"
+                                + " MiB and may use 90 % of its 100 MiB (spec.memory). No slots are moved. Set shards:"
+                                + " 4, add memory, or delete keys"));
         ShardsSpec cache = new ShardsSpec(3, 1, 5000, false, true, "");
         assertThat(planWhenUsed(small, 80, cache).steps())
                 .as("where any key may be evicted at any time")

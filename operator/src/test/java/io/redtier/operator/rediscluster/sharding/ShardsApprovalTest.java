@@ -58,7 +58,8 @@ class ShardsApprovalTest {
         model.settle();
         Problem problem = held(model);
         assertThat(problem.approvals()).singleElement().satisfies(approval -> assertThat(approval.what())
-                .isEqualTo("give slots 5461-10921 to shop-0 without data; what shop-1 holds of them is lost then"));
+                .isEqualTo("give slots 5461-10921 to shop-0 without data;"
+                        + " any data in these slots on shop-1 will be lost"));
 
         ModelCluster allowed = allowing(model, problem.approvals().get(0));
         List<Step> steps = ShardsPlanner.plan(allowed.view(), allowed.spec).steps();
@@ -89,7 +90,10 @@ class ShardsApprovalTest {
                 .orElseThrow();
         assertThat(approval.what())
                 .startsWith("let " + shard.replicas().get(1).pod())
-                .contains("what only ", shard.replicas().get(0).pod(), "is lost then");
+                .contains(
+                        "any data in these slots that exists only on ",
+                        shard.replicas().get(0).pod(),
+                        "will be lost");
 
         assertThat(ShardsPlanner.plan(model.view(), spec(2, true, approval.id()))
                         .steps())
@@ -122,7 +126,7 @@ class ShardsApprovalTest {
         Problem problem = held(model);
         assertThat(problem.reason()).isEqualTo("DataAtRisk");
         assertThat(problem.approvals()).singleElement().satisfies(approval -> assertThat(approval.what())
-                .startsWith("erase shop-5 and let it begin anew; its "));
+                .startsWith("erase shop-5 and reset it; its "));
 
         assertWhole(allowing(model, problem.approvals().get(0)));
     }
@@ -156,7 +160,7 @@ class ShardsApprovalTest {
         model.stop(8);
         model.settle();
         ApprovalRequest approval = held(model).approvals().get(0);
-        assertThat(approval.what()).isEqualTo("let shop-8 go without a look at their data; their volumes stay");
+        assertThat(approval.what()).isEqualTo("remove shop-8 without checking their data; their volumes are kept");
         assertThat(ShardsPlanner.podsNeeded(model.view(), model.spec, 9)).isEqualTo(9);
 
         ModelCluster allowed = allowing(model, approval);
@@ -177,8 +181,8 @@ class ShardsApprovalTest {
         assertThat(ShardsPlanner.plan(model.view(), model.spec).problems())
                 .flatExtracting(Problem::approvals)
                 .extracting(ApprovalRequest::what)
-                .noneMatch(what -> what.contains("without a look"))
-                .anyMatch(what -> what.contains("what shop-3 holds of them is lost then"));
+                .noneMatch(what -> what.contains("without checking"))
+                .anyMatch(what -> what.contains("any data in these slots on shop-3 will be lost"));
     }
 
     @Test

@@ -32,7 +32,7 @@ class ShardsHealthTest {
         model.servers.get(3).table.replaceAll((id, row) -> new Row(row.ip(), row.epoch(), Slots.NONE, row.primaryId()));
 
         assertThat(ShardsHealth.shortcomings(model.view(), FOUR))
-                .containsExactly("shop-3 has heard of the owners of 4096 slots only");
+                .containsExactly("shop-3 knows the owners of only 4096 slots");
     }
 
     @Test
@@ -41,7 +41,7 @@ class ShardsHealthTest {
         model.servers.get(3).importing.put(0, model.servers.get(0).id);
 
         assertThat(ShardsHealth.shortcomings(model.view(), THREE))
-                .containsExactly("4 of 3 primaries own slots", "shop-3 has slots that are on their way");
+                .containsExactly("4 of 3 primaries own slots", "shop-3 has slots that are being migrated");
     }
 
     @Test
@@ -51,7 +51,7 @@ class ShardsHealthTest {
         heard.replaceAll((id, row) -> new Row(row.ip(), row.epoch() - 1, row.slots(), row.primaryId()));
 
         assertThat(ShardsHealth.shortcomings(model.view(), FOUR))
-                .containsExactly("shop-0 has not heard of the epoch of shop-1 yet");
+                .containsExactly("shop-0 has not learned the config epoch of shop-1 yet");
         assertThat(ShardsPlanner.plan(model.view(), THREE).steps()).noneMatch(MoveSlots.class::isInstance);
     }
 

@@ -153,7 +153,8 @@ class ShardsPlannerTest {
         assertThat(ShardsPlanner.podsNeeded(model.view(), PERSISTENT, 9)).isEqualTo(9);
         assertThat(plan(model).problems()).anySatisfy(problem -> {
             assertThat(problem.reason()).isEqualTo("WaitingForNodes");
-            assertThat(problem.message()).contains("too many, and do not show what data they hold: shop-8. ");
+            assertThat(problem.message())
+                    .contains("scale-in is blocked until these excess pods report what data they hold: shop-8. ");
         });
     }
 
@@ -206,7 +207,7 @@ class ShardsPlannerTest {
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.reason()).isEqualTo("WaitingForNodes");
-            assertThat(problem.message()).contains("slots " + shard.slots(), "given to nobody else before all agree");
+            assertThat(problem.message()).contains("slots " + shard.slots(), "not reassigned until all nodes agree");
         });
     }
 
@@ -223,7 +224,8 @@ class ShardsPlannerTest {
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.reason()).isEqualTo("WaitingForNodes");
-            assertThat(problem.message()).contains("slots 5461-10921", "no pod of this RedisCluster", "CLUSTER FORGET");
+            assertThat(problem.message())
+                    .contains("slots 5461-10921", "not a pod of this RedisCluster", "CLUSTER FORGET");
         });
         assertThat(ShardsPlanner.plan(heardOf(model.view(), spec.patienceMillis() + 1), spec)
                         .steps())

@@ -33,9 +33,8 @@ class StaleSlotOwnershipTest {
         assertThat(meets.steps()).isNotEmpty().noneMatch(Takeover.class::isInstance);
         assertThat(plan.steps()).noneMatch(Takeover.class::isInstance);
         assertThat(plan.problems()).anySatisfy(problem -> assertThat(problem.message())
-                .isEqualTo("shop-" + replica.ordinal
-                        + " is to take the place of its primary, which is gone, as soon as the others have told it"
-                        + " that slots " + MOVED + " are theirs now"));
+                .isEqualTo("shop-" + replica.ordinal + " will replace its lost primary as soon as it learns that slots "
+                        + MOVED + " now belong to other shards"));
 
         heal(model);
 

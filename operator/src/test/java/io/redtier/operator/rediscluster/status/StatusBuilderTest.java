@@ -147,7 +147,7 @@ class StatusBuilderTest {
 
         RedisClusterStatus switched = look(List.of(stopped(0), primary(1), replica(2, 1, 100)), "10.0.0.1", ALL);
         assertThat(ClusterEvents.between(down, switched, List.of()))
-                .contains(new NewEvent(false, "PrimaryChanged", "from shop-0 to shop-1"));
+                .contains(new NewEvent(false, "PrimaryChanged", "the primary changed from shop-0 to shop-1"));
     }
 
     @Test
@@ -208,7 +208,7 @@ class StatusBuilderTest {
 
         assertThat(condition(status, "ConfigurationApplied")).isEqualTo("False PodsMissing");
         assertThat(message(status, "Ready"))
-                .endsWith("not created yet: shop-1; if that lasts, see: kubectl describe statefulset shop -n "
+                .endsWith("pods not created yet: shop-1; if this persists, run: kubectl describe statefulset shop -n "
                         + cluster.getMetadata().getNamespace());
         assertThat(condition(look(List.of(stopped(0), stopped(1), stopped(2)), "", Set.of()), "ConfigurationApplied"))
                 .isEqualTo("True Applied");
@@ -250,9 +250,9 @@ class StatusBuilderTest {
         assertThat(condition(status, "Ready")).isEqualTo("True Serving");
         assertThat(message(status, "Ready")).contains("shop-0 refuses new connections");
 
-        NodeIssue script = new NodeIssue("ScriptRunning", "answers nobody while it runs a script");
+        NodeIssue script = new NodeIssue("ScriptRunning", "is blocked by a script");
         RedisClusterStatus silent = look(List.of(with(script, silent(0)), stopped(1), stopped(2)), "", Set.of());
-        assertThat(message(silent, "Ready")).contains("shop-0 answers nobody while it runs a script");
+        assertThat(message(silent, "Ready")).contains("shop-0 is blocked by a script");
     }
 
     /** Looks, and keeps the status for the next look. */

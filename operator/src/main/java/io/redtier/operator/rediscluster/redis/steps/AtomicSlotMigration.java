@@ -119,8 +119,7 @@ final class AtomicSlotMigration {
         } catch (JedisDataException e) {
             // Such as: slots are marked, since a move key by key is not finished, or a module does not allow it.
             LOG.infof(
-                    "%s does not begin an atomic slot migration: %s",
-                    step.from().pod(), e.getMessage());
+                    "%s did not start an atomic slot migration: %s", step.from().pod(), e.getMessage());
             return false;
         }
     }

@@ -132,8 +132,8 @@ final class KeyTransfer {
         if (key.memory() > largestBytes) {
             throw refused(
                     key,
-                    "takes " + key.memory() / (1 << 20) + " MiB: to move it would keep " + source
-                            + " from answering for so long that it would be taken for failed. Split or delete it, or raise"
+                    "uses " + key.memory() / (1 << 20) + " MiB: migrating it would block " + source
+                            + " long enough to be marked as failed. Split or delete the key, or raise"
                             + " spec.cluster.nodeTimeout");
         }
     }
@@ -200,13 +200,14 @@ final class KeyTransfer {
             throw new MigrationRefusedException(
                     Slots.NONE,
                     Set.of(target),
-                    target + " takes no keys from " + source + ": " + message
-                            + ". Give it what it lacks (memory: spec.memory), or ask for fewer changes of shards");
+                    target + " rejects keys from " + source + ": " + message
+                            + ". Fix the cause on the target (for memory, raise spec.memory), or make a smaller"
+                            + " change to the number of shards");
         }
         throw refused(
                 command.get(0),
                 "could not be moved from " + source + " to " + target + ": " + message
-                        + ". Delete it, or see the logs of the two pods");
+                        + ". Delete the key, or check the logs of both pods");
     }
 
     /** Keys of one command are of one slot, or Redis refuses it. */

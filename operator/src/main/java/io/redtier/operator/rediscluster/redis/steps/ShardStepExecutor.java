@@ -217,7 +217,7 @@ final class ShardStepExecutor {
         try {
             NodeIdentity.require(jedis, credentials, node.pod(), node.node().uid());
             if (!jedis.clusterMyId().equals(node.id())) {
-                throw new JedisDataException(node.pod() + " now has another node id");
+                throw new JedisDataException(node.pod() + " now has a different node ID");
             }
             return jedis;
         } catch (RuntimeException e) {

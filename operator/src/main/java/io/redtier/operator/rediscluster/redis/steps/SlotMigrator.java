@@ -102,7 +102,7 @@ final class SlotMigrator {
                         .limit(REASONS)
                         .map(JedisDataException::getMessage)
                         .collect(Collectors.joining(". Also, "))
-                + (more > 0 ? ". " + more + " more like these are named when these are gone" : "");
+                + (more > 0 ? ". " + more + " more errors will be reported after these are resolved" : "");
         return calledOff.size() < refusals.size()
                 ? new JedisDataException(message)
                 : new MigrationRefusedException(
@@ -149,7 +149,7 @@ final class SlotMigrator {
         mark(ahead);
         if (!ahead.isEmpty()) {
             return new JedisDataException(reason.getMessage() + ". Other keys of slots " + ahead
-                    + " are moved already, so no pods are replaced before it is done");
+                    + " have already been moved, so no pods are replaced until the migration finishes");
         }
         return reason;
     }

@@ -10,6 +10,6 @@ public final class StalePlanException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     StalePlanException(Step step) {
-        super(step.describe() + " was left out: its nodes follow another primary by now");
+        super(step.describe() + " was skipped: its nodes now replicate from a different primary");
     }
 }

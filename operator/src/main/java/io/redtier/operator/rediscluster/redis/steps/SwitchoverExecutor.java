@@ -79,7 +79,7 @@ public class SwitchoverExecutor {
                 fence.open(primary);
             }
             LOG.infof(
-                    "%s took over from %s, writes waited for %d ms",
+                    "%s took over from %s; writes were paused for %d ms",
                     successor.pod(),
                     step.primary().pod(),
                     Duration.ofNanos(System.nanoTime() - began).toMillis());
@@ -118,7 +118,8 @@ public class SwitchoverExecutor {
         } catch (JedisConnectionException e) {
             // That says nothing: it may have begun.
             LOG.infof(
-                    "%s does not say whether it fails over: %s", step.sentinel().pod(), e.getMessage());
+                    "%s did not confirm that the failover started: %s",
+                    step.sentinel().pod(), e.getMessage());
             sentinel.close();
         } catch (JedisDataException e) {
             if (!String.valueOf(e.getMessage()).startsWith("INPROG")) {
@@ -133,16 +134,15 @@ public class SwitchoverExecutor {
      */
     private static void requireCandidate(Jedis sentinel, Switchover step, ClusterCredentials credentials) {
         if (SentinelSession.isTilted(sentinel)) {
-            throw new JedisDataException(
-                    step.sentinel().pod()
-                            + " is in TILT, after a jump of its clock or a moment without processor time, and does nothing for 30 s");
+            throw new JedisDataException(step.sentinel().pod()
+                    + " is in TILT mode after a clock jump or CPU starvation, and takes no action for 30 s");
         }
         Set<String> wanted = step.replicas().stream().map(NodeView::ip).collect(Collectors.toSet());
         boolean found = sentinel.sentinelReplicas(credentials.clusterName()).stream()
                 .filter(replica -> wanted.contains(replica.get("ip")))
                 .anyMatch(SentinelQuery::isCandidate);
         if (!found) {
-            throw new JedisDataException(step.sentinel().pod() + " knows no replica yet that it would promote");
+            throw new JedisDataException(step.sentinel().pod() + " does not know a replica that it can promote yet");
         }
     }
 
@@ -206,14 +206,14 @@ public class SwitchoverExecutor {
             SentinelSession.Progress progress = sentinel.progress(step.primary().ip());
             if (progress == SentinelSession.Progress.HALTED) {
                 sentinel.forgetFailover();
-                throw new JedisException(step.sentinel().pod() + " fell into TILT before it promoted anybody");
+                throw new JedisException(step.sentinel().pod() + " entered TILT mode before it promoted a replica");
             }
             if (progress == SentinelSession.Progress.NONE && !idle) {
                 idleSince = now;
             }
             idle = progress == SentinelSession.Progress.NONE;
             if (idle && now - idleSince > IDLE.toNanos()) {
-                throw new JedisException(step.sentinel().pod() + " has given the failover up");
+                throw new JedisException(step.sentinel().pod() + " aborted the failover");
             }
         }
     }

@@ -135,7 +135,7 @@ class AtomicSlotMigrationIT {
                     .atMost(Duration.ofSeconds(10))
                     .untilAsserted(() -> assertThatThrownBy(() -> shards.execute(move))
                             .isInstanceOf(MigrationRefusedException.class)
-                            .hasMessageContaining(target.pod() + " takes no keys from " + source.pod())
+                            .hasMessageContaining(target.pod() + " rejects keys from " + source.pod())
                             .hasMessageContaining("OOM"));
             assertThat(migrations(source)).singleElement().satisfies(one -> assertThat(one)
                     .containsEntry("state", "failed"));

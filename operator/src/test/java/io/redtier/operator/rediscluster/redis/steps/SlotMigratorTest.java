@@ -27,16 +27,17 @@ class SlotMigratorTest {
                     assertThat(refusal.slots()).isEqualTo(Slots.range(0, 3));
                     assertThat(refusal.targets()).containsExactly("shop-6");
                 })
-                .hasMessage("full. Also, key 0. Also, key 1. 2 more like these are named when these are gone");
+                .hasMessage("full. Also, key 0. Also, key 1. 2 more errors will be reported after these are resolved");
     }
 
     @Test
     void whatIsOnItsWayIsToldFirstAndNothingIsHeld() {
-        JedisDataException onItsWay = new JedisDataException("key 9. Other keys of slots 9 are moved already");
+        JedisDataException onItsWay = new JedisDataException("key 9. Other keys of slots 9 have already been moved");
 
         assertThat(SlotMigrator.allOf(
                         Stream.concat(calledOff.stream(), Stream.of(onItsWay)).toList()))
                 .isNotInstanceOf(MigrationRefusedException.class)
-                .hasMessageStartingWith("key 9. Other keys of slots 9 are moved already. Also, key 0. Also, key 1");
+                .hasMessageStartingWith(
+                        "key 9. Other keys of slots 9 have already been moved. Also, key 0. Also, key 1");
     }
 }

@@ -192,7 +192,7 @@ class SlotMovesIT {
         assertThatThrownBy(() -> shards.execute(move))
                 .isInstanceOf(JedisDataException.class)
                 .isNotInstanceOf(MigrationRefusedException.class)
-                .hasMessageContaining("are moved already");
+                .hasMessageContaining("have already been moved");
         assertThat(shards.plan().steps()).as("it is to be finished").isNotEmpty();
         try (RedisClusterClient client = shards.client()) {
             assertThat(client.get("{large}-2")).isEqualTo("small");
@@ -227,7 +227,7 @@ class SlotMovesIT {
                         assertThat(refusal.targets()).containsExactly(target.pod());
                         assertThat(refusal.slots().isEmpty()).isTrue();
                     })
-                    .hasMessageContaining(target.pod() + " takes no keys from " + source.pod())
+                    .hasMessageContaining(target.pod() + " rejects keys from " + source.pod())
                     .hasMessageContaining("OOM");
             assertThat(shards.plan().steps()).as("nothing is on its way").isEmpty();
             to.configSet("maxmemory", "64mb");

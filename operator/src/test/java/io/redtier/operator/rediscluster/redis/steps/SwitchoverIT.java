@@ -184,7 +184,7 @@ class SwitchoverIT {
             assertThatThrownBy(() -> new SwitchoverExecutor(impatient)
                             .execute(switchover(view, sentinel), credentials, successor -> {}))
                     .isInstanceOf(JedisException.class)
-                    .hasMessageContaining("fell into TILT");
+                    .hasMessageContaining("entered TILT mode");
         }
         assertWritesGoOn();
         assertThat(view().sentinels().get(0).watch().orElseThrow().candidates())
