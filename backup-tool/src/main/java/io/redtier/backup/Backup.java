@@ -72,7 +72,7 @@ public final class Backup {
             try {
                 Files.writeString(result, String.valueOf(cause.getMessage()));
             } catch (IOException unwritten) {
-                LOG.warn("the pod can't say why: {}", unwritten.getMessage());
+                LOG.warn("cannot write the termination message: {}", unwritten.getMessage());
             }
             return 1;
         }

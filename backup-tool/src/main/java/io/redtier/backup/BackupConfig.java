@@ -64,7 +64,7 @@ record BackupConfig(
             return MAPPER.readValue(environment.getOrDefault(VARIABLE, ""), BackupConfig.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    VARIABLE + " is written by the operator and can't be read: " + e.getOriginalMessage(), e);
+                    VARIABLE + " is set by the operator and cannot be parsed: " + e.getOriginalMessage(), e);
         }
     }
 }

@@ -45,7 +45,7 @@ final class DirectoryStorage implements BackupStorage {
         } catch (IOException e) {
             if (String.valueOf(e.getMessage()).contains("No space left")) {
                 throw new StorageException(
-                        "the volume is full; make it larger, or keep fewer backups (spec.backup.retention)", e);
+                        "the backup volume is full; expand it, or keep fewer backups (spec.backup.retention)", e);
             }
             throw e;
         } finally {
@@ -55,8 +55,8 @@ final class DirectoryStorage implements BackupStorage {
 
     private StorageException unwritable(FileSystemException e) {
         return new StorageException(
-                "the volume can't be written to (" + e.getClass().getSimpleName() + " at "
-                        + root.relativize(Path.of(e.getFile())) + "); let the group of the pod write there",
+                "the backup volume is not writable (" + e.getClass().getSimpleName() + " at "
+                        + root.relativize(Path.of(e.getFile())) + "); give the pod's group write permission",
                 e);
     }
 
@@ -81,7 +81,7 @@ final class DirectoryStorage implements BackupStorage {
     private Path resolve(String path) throws IOException {
         Path file = root.resolve(path).normalize();
         if (!file.startsWith(root) || file.equals(root)) {
-            throw new IOException(path + " is no folder of a backup");
+            throw new IOException(path + " is not a backup directory");
         }
         return file;
     }

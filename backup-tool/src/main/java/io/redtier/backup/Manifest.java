@@ -71,7 +71,7 @@ record Manifest(
     static Manifest read(BackupStorage storage, String path) throws IOException {
         return find(storage, path)
                 .orElseThrow(() -> new IOException("there is no backup in " + path
-                        + "; name the folder as status.path of its RedisBackup had it"));
+                        + "; use the directory from status.path of the RedisBackup"));
     }
 
     /** Empty if no backup was finished in that folder. */
@@ -82,7 +82,7 @@ record Manifest(
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JsonProcessingException e) {
-            throw new IOException(path + "/" + FILE + " is damaged: " + e.getOriginalMessage(), e);
+            throw new IOException(path + "/" + FILE + " is corrupt: " + e.getOriginalMessage(), e);
         }
         if (manifest.formatVersion() != FORMAT) {
             throw new IOException(path + " was written by a later version of Redtier (format "

@@ -59,7 +59,7 @@ final class NewBackup {
                 new SnapshotServer(storage, config.path(), login, listenHost, verification, this::progress)) {
             Optional<Manifest> earlier = Manifest.find(storage, config.path());
             if (earlier.isPresent()) {
-                LOG.info("an earlier pod has made this backup, and ended before it could say so");
+                LOG.info("a previous pod completed this backup but exited before reporting it");
                 return earlier.get();
             }
             abortAbandonedUploads();
@@ -95,9 +95,9 @@ final class NewBackup {
         List<String> slots = slots();
         List<Stored> snapshots = takeSnapshots(slots);
         if (!slots.equals(slots())) {
-            throw new IOException("slots were moved while snapshots were taken, and keys with them");
+            throw new IOException("slots and their keys were migrated while the snapshots were taken");
         }
-        LOG.info("stored {} snapshots; they are loaded now", snapshots.size());
+        LOG.info("stored {} snapshots; verifying them with a test restore", snapshots.size());
         server.offer(snapshots.stream().map(Stored::shard).toList());
         List<Shard> shards = IntStream.range(0, snapshots.size())
                 .mapToObj(shard -> snapshots.get(shard).shard().withKeys(verification.awaitKeys(shard)))
@@ -126,7 +126,7 @@ final class NewBackup {
         try {
             storage.delete(config.path());
         } catch (IOException e) {
-            LOG.warn("what was stored of {} stays: {}", config.path(), e.getMessage());
+            LOG.warn("cannot delete the incomplete backup {}: {}", config.path(), e.getMessage());
         }
     }
 
@@ -146,7 +146,7 @@ final class NewBackup {
                 .sum();
         if (config.mode().equals("Cluster") && owned != SLOTS) {
             throw new IOException(
-                    "the shards own " + owned + " of " + SLOTS + " slots; it is tried again when they have all");
+                    "the shards own " + owned + " of " + SLOTS + " slots; the backup is retried when all slots are assigned");
         }
         return all;
     }

@@ -63,7 +63,7 @@ record RedisCredentials(Path passwordFile, Optional<String> host, Path certifica
         try {
             return Files.readString(certificates.resolve(file), StandardCharsets.US_ASCII);
         } catch (IOException e) {
-            throw new UncheckedIOException("the certificate of the nodes can't be read: " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot read the certificate of the Redis nodes: " + e.getMessage(), e);
         }
     }
 }

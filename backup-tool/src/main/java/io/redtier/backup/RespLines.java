@@ -23,7 +23,7 @@ final class RespLines {
                 throw new EOFException("the connection was closed");
             }
             if (line.size() > longest) {
-                throw new IOException("what answers there is no Redis");
+                throw new IOException("the server's reply is not in the Redis protocol");
             }
             line.write(next);
         }
@@ -52,8 +52,8 @@ final class RespLines {
                 return number;
             }
         } catch (NumberFormatException | StringIndexOutOfBoundsException e) {
-            throw new IOException("no command of Redis: " + line, e);
+            throw new IOException("not a Redis command: " + line, e);
         }
-        throw new IOException("no command of this server: " + line);
+        throw new IOException("unsupported command: " + line);
     }
 }

@@ -72,7 +72,7 @@ final class S3Storage implements BackupStorage {
         try {
             return Files.readString(authority);
         } catch (NoSuchFileException e) {
-            throw new StorageException("the Secret of s3.caSecretRef has no entry ca.crt; add it", e);
+            throw new StorageException("the Secret in s3.caSecretRef has no key ca.crt; add it", e);
         }
     }
 
@@ -138,19 +138,19 @@ final class S3Storage implements BackupStorage {
             String code = refusal.awsErrorDetails().errorCode();
             boolean login = refusal.statusCode() == 401 || refusal.statusCode() == 403;
             return new StorageException(
-                    "the storage refuses bucket " + bucket + " (" + code + ")"
+                    "the object store denied access to bucket " + bucket + " (" + code + ")"
                             + (login
-                                    ? ": correct the Secret of s3.secretRef, or its rights to read, write, list and delete there"
+                                    ? ": correct the Secret in s3.secretRef, or grant it permission to " + "read, write, list and delete in the bucket"
                                     : ""),
                     e);
         }
         if (e.getCause() instanceof SSLHandshakeException) {
             return new StorageException(
-                    "the storage can't be used, since its certificate is not trusted ("
+                    "the certificate of the object store is not trusted ("
                             + e.getCause().getMessage()
-                            + "); give the ca.crt of the authority that signed it in the Secret of s3.caSecretRef",
+                            + "); add the CA that signed it as ca.crt to the Secret in s3.caSecretRef",
                     e);
         }
-        return new StorageException("the storage can't be used: " + e.getMessage(), e);
+        return new StorageException("the object store cannot be used: " + e.getMessage(), e);
     }
 }

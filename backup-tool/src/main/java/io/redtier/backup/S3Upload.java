@@ -99,7 +99,7 @@ final class S3Upload extends OutputStream {
                         request -> request.bucket(bucket).key(key).uploadId(upload));
             } catch (SdkException e) {
                 // A later backup tries again, and why the upload failed is what counts.
-                LOG.warn("parts of {} stay: {}", key, e.getMessage());
+                LOG.warn("cannot remove the uploaded parts of {}: {}", key, e.getMessage());
             }
         }
     }

@@ -73,7 +73,7 @@ final class SnapshotFile {
             }
         }
         if (size != shard.bytes() || !HexFormat.of().formatHex(digest.digest()).equals(shard.sha256())) {
-            throw new DamagedException("it is not what was stored there (its SHA-256 differs)");
+            throw new DamagedException("its SHA-256 checksum does not match");
         }
         to.write(last);
         to.flush();
@@ -85,7 +85,7 @@ final class SnapshotFile {
         } catch (ZipException | EOFException e) {
             throw new DamagedException(e.getMessage());
         } catch (NoSuchFileException e) {
-            throw new DamagedException("it is not there any more");
+            throw new DamagedException("the file no longer exists");
         }
     }
 
@@ -103,7 +103,7 @@ final class SnapshotFile {
         private static final long serialVersionUID = 1;
 
         DamagedException(String why) {
-            super("is damaged: " + why);
+            super("is corrupt: " + why);
         }
     }
 

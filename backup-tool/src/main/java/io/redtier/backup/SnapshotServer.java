@@ -107,7 +107,7 @@ final class SnapshotServer implements AutoCloseable {
                 out.flush();
             }
         } catch (IOException e) {
-            LOG.info("a client has gone: {}", e.getMessage());
+            LOG.info("a client disconnected: {}", e.getMessage());
         }
     }
 
@@ -180,7 +180,7 @@ final class SnapshotServer implements AutoCloseable {
             try {
                 return Math.max(0, Long.parseLong(words.get(1)));
             } catch (NumberFormatException | IndexOutOfBoundsException e) {
-                throw new IOException("no number: " + words, e);
+                throw new IOException("not a number: " + words, e);
             }
         }
     }

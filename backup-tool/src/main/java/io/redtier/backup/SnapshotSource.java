@@ -85,14 +85,14 @@ final class SnapshotSource implements AutoCloseable {
         String[] own = nodes.stream()
                 .filter(fields -> fields[2].contains("myself"))
                 .findFirst()
-                .orElseThrow(() -> new IOException("the node does not know itself"));
+                .orElseThrow(() -> new IOException("the Redis node is missing from its own CLUSTER NODES reply"));
         String primary = own[3].equals("-") ? own[0] : own[3];
         String slots = nodes.stream()
                 .filter(fields -> fields[0].equals(primary))
                 .flatMap(fields -> Arrays.stream(fields).skip(FIRST_SLOTS))
                 .collect(Collectors.joining(","));
         if (slots.contains("[")) {
-            throw new IOException("slots are being moved");
+            throw new IOException("slots are being migrated");
         }
         return slots;
     }
@@ -146,14 +146,14 @@ final class SnapshotSource implements AutoCloseable {
 
     private static IOException brokenOff() {
         return new EOFException(
-                "the node broke the snapshot off; it may have restarted, or have too little memory for it");
+                "the Redis node aborted the snapshot; it may have restarted or run out of memory");
     }
 
     /** The first line of the answer, which is no refusal. */
     private String ask(String... words) throws IOException {
         String answer = send(words);
         if (answer.startsWith("-")) {
-            throw new IOException("the node refuses " + words[0] + ": " + answer.substring(1));
+            throw new IOException("the Redis node rejected " + words[0] + ": " + answer.substring(1));
         }
         return answer;
     }

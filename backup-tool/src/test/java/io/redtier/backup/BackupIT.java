@@ -145,7 +145,7 @@ class BackupIT {
         await("the good shard is given out").atMost(PATIENCE).until(() -> client.fetch(0));
         assertThat(client.fetch(1)).isFalse();
         assertThat(status.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(1);
-        assertThat(lastWords()).contains("shop/cache/one/shard-1.rdb.gz is damaged");
+        assertThat(lastWords()).contains("shop/cache/one/shard-1.rdb.gz is corrupt");
     }
 
     @Test
@@ -156,9 +156,9 @@ class BackupIT {
 
         Destination silent = new Destination(null, "backups", null, "http://127.0.0.1:1", "us-east-1", true, null);
         assertThat(make(silent, "shop/cache/one", List.of())).isEqualTo(1);
-        assertThat(lastWords()).contains("the storage can't be used").contains("Connection refused");
+        assertThat(lastWords()).contains("the object store cannot be used").contains("Connection refused");
 
-        Path file = Files.writeString(directory.resolve("file"), "no folder");
+        Path file = Files.writeString(directory.resolve("file"), "not a backup directory");
         assertThat(make(folder(file), "shop/cache/one", List.of())).isEqualTo(1);
         assertThat(lastWords()).isNotBlank();
 
@@ -166,7 +166,7 @@ class BackupIT {
         try {
             assertThat(make(storage.destination(S3Server.BUCKET), "shop/cache/one", List.of()))
                     .isEqualTo(1);
-            assertThat(lastWords()).contains("correct the Secret of s3.secretRef");
+            assertThat(lastWords()).contains("correct the Secret in s3.secretRef");
         } finally {
             System.setProperty("aws.secretAccessKey", S3Server.SECRET);
         }

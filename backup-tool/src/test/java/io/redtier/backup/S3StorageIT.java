@@ -84,7 +84,7 @@ class S3StorageIT {
 
         assertThatThrownBy(() -> S3Storage.of(secure(null)).write("a/b", out -> out.write(1)))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("its certificate is not trusted")
+                .hasMessageContaining("the certificate of the object store is not trusted")
                 .hasMessageContaining("s3.caSecretRef");
     }
 

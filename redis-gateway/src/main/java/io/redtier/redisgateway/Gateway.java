@@ -67,7 +67,7 @@ public final class Gateway implements AutoCloseable {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }
         LOG.info(
-                "leads from {} to {} nodes and Services",
+                "routing from {} to {} nodes and Services",
                 config.host(),
                 config.routes().size());
         return gateway;

@@ -51,7 +51,7 @@ record GatewayConfig(String host, String certified, String certificate, String c
             return MAPPER.readValue(json, GatewayConfig.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    VARIABLE + " is written by the operator and can't be read: " + e.getOriginalMessage(), e);
+                    VARIABLE + " is set by the operator and cannot be parsed: " + e.getOriginalMessage(), e);
         }
     }
 }

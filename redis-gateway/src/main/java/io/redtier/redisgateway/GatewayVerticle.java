@@ -52,7 +52,7 @@ final class GatewayVerticle extends AbstractVerticle {
             NetServer server = vertx.createNetServer(serverOptions());
             servers.add(server);
             listening.add(server.connectHandler(accepted -> connect(accepted, route))
-                    .exceptionHandler(e -> LOG.debug("A client's connection fails", e))
+                    .exceptionHandler(e -> LOG.debug("A client connection failed", e))
                     .listen(route.listen(), listenHost));
         }
         if (config.hasTls()) {
@@ -108,7 +108,7 @@ final class GatewayVerticle extends AbstractVerticle {
                     client.updateSSLOptions(tls);
                     servers.forEach(server -> server.updateSSLOptions(tls));
                 })
-                .onFailure(e -> LOG.warn("keeps its certificate: {}", e.getMessage()));
+                .onFailure(e -> LOG.warn("cannot reload the certificate; keeping the current one: {}", e.getMessage()));
     }
 
     private void connect(NetSocket accepted, Route route) {
@@ -125,7 +125,7 @@ final class GatewayVerticle extends AbstractVerticle {
                     }
                 })
                 .onFailure(e -> {
-                    LOG.warn("{}:{} can't be reached: {}", route.host(), route.port(), e.getMessage());
+                    LOG.warn("cannot connect to {}:{}: {}", route.host(), route.port(), e.getMessage());
                     accepted.close();
                 });
     }
@@ -159,7 +159,7 @@ final class GatewayVerticle extends AbstractVerticle {
                 to.drainHandler(drained -> from.resume());
             }
         });
-        from.exceptionHandler(e -> LOG.debug("A connection fails", e));
+        from.exceptionHandler(e -> LOG.debug("A connection failed", e));
         // Not when it is closed: what it has said before may still wait.
         from.endHandler(ended -> to.end());
     }

@@ -26,7 +26,7 @@ final class TlsOptions {
         try {
             return Buffer.buffer(Files.readAllBytes(folder.resolve(name)));
         } catch (IOException e) {
-            throw new UncheckedIOException("the certificate can't be read: " + e.getMessage(), e);
+            throw new UncheckedIOException("the certificate cannot be read: " + e.getMessage(), e);
         }
     }
 }

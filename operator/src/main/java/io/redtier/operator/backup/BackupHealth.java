@@ -43,9 +43,9 @@ final class BackupHealth {
     static StatusCondition condition(RedisCluster cluster, CronSchedule schedule, List<RedisBackup> all, Instant now) {
         BackupSpec spec = cluster.getSpec().getBackup();
         Optional<RedisBackup> good = lastGood(all);
-        String last = good.map(BackupHealth::describe).orElse("there is none");
+        String last = good.map(BackupHealth::describe).orElse("none");
         if (Boolean.TRUE.equals(spec.getSuspend())) {
-            return isUnknown(TYPE, SUSPENDED, "spec.backup.suspend is set, so none are made; the last one: " + last);
+            return isUnknown(TYPE, SUSPENDED, "spec.backup.suspend is set, so no backups are scheduled; last successful backup: " + last);
         }
         Duration window = Durations.parse(spec.getWindow());
         // The last one whose time is over.
@@ -60,13 +60,13 @@ final class BackupHealth {
             return isUnknown(
                     TYPE,
                     NOT_DUE,
-                    "the first backup begins at " + schedule.next(now).orElse(now));
+                    "the first backup is scheduled for " + schedule.next(now).orElse(now));
         }
         return isFalse(
                 TYPE,
                 OVERDUE,
-                "no backup succeeded since " + expected.get() + "; the last one: " + last
-                        + lastFailure(all).map(why -> ". What failed: " + why).orElse(""));
+                "no backup has succeeded since " + expected.get() + "; last successful backup: " + last
+                        + lastFailure(all).map(why -> ". Last failure: " + why).orElse(""));
     }
 
     /** Returns the schedule that is in effect, for the status; empty while it is suspended. */
@@ -105,7 +105,7 @@ final class BackupHealth {
     }
 
     private static String describe(RedisBackup backup) {
-        return backup.getMetadata().getName() + " of " + backup.getStatus().getStartedAt() + " with "
+        return backup.getMetadata().getName() + " from " + backup.getStatus().getStartedAt() + " with "
                 + backup.getStatus().getKeys() + " keys, " + backup.getStatus().getSize();
     }
 

@@ -93,8 +93,7 @@ final class BackupPlan {
         if (cluster.getSpec().getBackup() == null) {
             throw new Obstacle(
                     "DestinationMissing",
-                    "neither this nor the RedisCluster says where to keep it; delete it, and create it with spec.destination, or"
-                            + " write spec.backup.destination in the RedisCluster");
+                    "the backup has no destination; recreate the RedisBackup with " + "spec.destination, or set spec.backup.destination in the RedisCluster");
         }
         return cluster.getSpec().getBackup().getDestination();
     }
@@ -144,7 +143,7 @@ final class BackupPlan {
         if (!UseConsent.isGiven(object)) {
             throw new Obstacle(
                     kind + "NotAllowed",
-                    "destination: the " + kind + " " + name + " does not allow that; somebody who may change it can: "
+                    "destination: the " + kind + " " + name + " has no opt-in label for this use; a user who can edit it can add the label: "
                             + consent);
         }
     }
@@ -161,7 +160,7 @@ final class BackupPlan {
         if (!isWhole(cluster) || shards.isEmpty()) {
             throw new Obstacle(
                     "NotReady",
-                    "the RedisCluster is not complete, or its slots are being moved; see: kubectl describe rdc "
+                    "the RedisCluster is incomplete, or its slots are being migrated; see: kubectl describe rdc "
                             + cluster.getMetadata().getName());
         }
         List<Source> sources = new ArrayList<>();
@@ -169,7 +168,7 @@ final class BackupPlan {
             NodeStatus node = source(cluster, shard.getValue())
                     .orElseThrow(() -> new Obstacle(
                             "NoReplica",
-                            (cluster.getSpec().getMode() == Mode.Cluster ? "of shard " + shard.getKey() + " " : "")
+                            (cluster.getSpec().getMode() == Mode.Cluster ? "in shard " + shard.getKey() + ", " : "")
                                     + "no replica is ready, and backups are taken from replicas"));
             sources.add(new Source(
                     node.getPod(),

@@ -92,11 +92,11 @@ public final class BackupSchedule {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return failed(
                         "DefinitionMissing",
-                        "Kubernetes does not know RedisBackups: install the definitions of this version (kubectl apply -f crds)");
+                        "the RedisBackup CRD is not installed; install the CRDs of " + "this version (kubectl apply -f crds)");
             }
             // Else the next look will tell.
             return ServerRefusal.is(e)
-                    ? failed("NotAllowed", "backups can't be managed: " + ServerRefusal.advice(e))
+                    ? failed("NotAllowed", "backups cannot be managed: " + ServerRefusal.advice(e))
                     : before;
         }
     }

@@ -43,7 +43,7 @@ record JobAssumptions(List<String> sources, boolean tls) {
             return Optional.of("TLS was turned " + (tls ? "off" : "on"));
         }
         if (!BackupPlan.isWhole(cluster)) {
-            return Optional.of("the shards are being changed");
+            return Optional.of("resharding is in progress");
         }
         List<NodeStatus> nodes = Optional.ofNullable(cluster.getStatus())
                 .map(RedisClusterStatus::getNodes)
@@ -54,7 +54,7 @@ record JobAssumptions(List<String> sources, boolean tls) {
                         node.getRole() == NodeRole.Replica || cluster.getSpec().getReplicas() == 0)
                 .toList();
         if (usable.size() < sources.size()) {
-            return Optional.of("a pod that it reads from is no longer a ready replica");
+            return Optional.of("a source pod is no longer a ready replica");
         }
         return shards(usable).equals(shards(nodes)) ? Optional.empty() : Optional.of("the shards have changed");
     }

@@ -32,13 +32,13 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
     private static JobProgress underWay(PodWords pods, Optional<String> words, Optional<SnapshotProgress> snapshots) {
         boolean stored = snapshots.filter(SnapshotProgress::isStored).isPresent();
         String trouble = pods.obstacle()
-                .or(() -> words.map(why -> "tried again, since " + why))
+                .or(() -> words.map(why -> "retrying after an error: " + why))
                 .map(why -> "; " + why)
                 .orElse("");
         return new JobProgress(
                 stored ? BackupPhase.Verifying : BackupPhase.Running,
                 stored
-                        ? isFalse(VERIFIED, "Verifying", "all is stored, and being loaded to count its keys" + trouble)
+                        ? isFalse(VERIFIED, "Verifying", "all snapshots are stored; a test restore is counting their keys" + trouble)
                         : isFalse(VERIFIED, "Running", "snapshots are being stored" + trouble),
                 snapshots.map(SnapshotProgress::text));
     }
@@ -54,14 +54,14 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                 ? isFalse(
                         VERIFIED,
                         "TooLate",
-                        "it did not end within " + job.getSpec().getActiveDeadlineSeconds() / 60
-                                + " minutes and was given up; write a longer spec.backup.window"
-                                + words.map(why -> ". What failed meanwhile: " + why)
+                        "the backup did not finish within " + job.getSpec().getActiveDeadlineSeconds() / 60
+                                + " minutes and was aborted; increase spec.backup.window"
+                                + words.map(why -> ". Last error: " + why)
                                         .orElse(""))
                 : isFalse(
                         VERIFIED,
                         "BackupFailed",
-                        words.orElseGet(() -> "its pods are gone, or said nothing; see: kubectl describe job "
+                        words.orElseGet(() -> "the backup pods were deleted or reported no error; see: kubectl describe job "
                                 + job.getMetadata().getName() + " -n "
                                 + job.getMetadata().getNamespace()
                                 + ", and create another RedisBackup")));
@@ -76,9 +76,8 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                 .map(end -> isFalse(
                         VERIFIED,
                         "NotLoaded",
-                        "the Redis that loads it to count its keys ends again and again (" + end.getReason()
+                        "the Redis that verifies the backup keeps exiting (" + end.getReason()
                                 + ", exit code " + end.getExitCode()
-                                + "); it has the memory of a data pod: if that is too little, raise"
-                                + " resources.limits.memory"));
+                                + "); it has the memory limit of a Redis pod. If that is too " + "low, raise resources.limits.memory"));
     }
 }

@@ -84,14 +84,14 @@ public final class PodWords {
     }
 
     private static String describe(ContainerStateWaiting waiting) {
-        return waiting.getReason() + ": " + Objects.toString(waiting.getMessage(), "no more is known");
+        return waiting.getReason() + ": " + Objects.toString(waiting.getMessage(), "no details available");
     }
 
     private static Optional<String> unscheduled(Pod pod) {
         return Optional.ofNullable(pod.getStatus().getConditions()).orElse(List.of()).stream()
                 .filter(condition ->
                         "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
-                .map(condition -> "no machine has room for its pod: " + condition.getMessage())
+                .map(condition -> "the pod cannot be scheduled: " + condition.getMessage())
                 .findFirst();
     }
 }

@@ -155,7 +155,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                     isFalse(
                             JobProgress.VERIFIED,
                             e.reason(),
-                            e.getMessage() + (late ? ". It was waited for " + limit.toMinutes() + " minutes" : "")));
+                            e.getMessage() + (late ? ". Gave up after " + limit.toMinutes() + " minutes" : "")));
         }
     }
 
@@ -171,7 +171,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                 backup.getStatus(),
                 backup,
                 BackupPhase.Running,
-                isFalse(JobProgress.VERIFIED, "Running", "snapshots are being stored, of " + sources));
+                isFalse(JobProgress.VERIFIED, "Running", "storing snapshots of " + sources));
         status.setStartedAt(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
         status.setMode(cluster.getSpec().getMode());
         status.setShards(order.sources().size());
@@ -187,7 +187,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                             .build())
                     .serverSideApply();
         } catch (KubernetesClientException e) {
-            throw new Obstacle("JobRefused", "its Job can't be created: " + ServerRefusal.advice(e));
+            throw new Obstacle("JobRefused", "the backup Job cannot be created: " + ServerRefusal.advice(e));
         }
         return status;
     }
@@ -262,7 +262,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                 isTrue(
                         JobProgress.VERIFIED,
                         "Loaded",
-                        "a Redis of its own loaded all of it: " + summary.keys() + " keys"));
+                        "the backup was verified by a test restore: " + summary.keys() + " keys"));
         status.setKeys(summary.keys());
         status.setSize(BackupSummary.size(summary.storedBytes()));
         status.setReadableBy(summary.readableBy());

@@ -57,7 +57,7 @@ public final class RestoreCapacity {
     }
 
     private static String shortage(long needed, long limit) {
-        return "a node needs " + BackupSummary.size(needed) + " for its share of the backup, and may use "
+        return "a Redis node needs " + BackupSummary.size(needed) + " for its share of the backup, but its limit is "
                 + BackupSummary.size(limit) + "; raise spec.memory, and resources.limits.memory with it";
     }
 }

@@ -81,7 +81,7 @@ public final class RestoreReconciler {
             return new Restored(Optional.empty(), null);
         }
         if (ClusterSpec.isPaused(cluster)) {
-            return new Restored(Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; it goes on without")), before);
+            return new Restored(Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; remove it to resume the restore")), before);
         }
         if (Restoration.isUnderWay(cluster)) {
             return withBlocker(restore(cluster, before, context), state);
@@ -91,8 +91,7 @@ public final class RestoreReconciler {
                     Optional.of(isFalse(
                             TYPE,
                             NOT_RESTORED,
-                            "an operator of an earlier version has formed it without the backup; delete it with its volumes,"
-                                    + " and create it again")),
+                            "an older operator version created this RedisCluster without restoring the backup; " + "delete the RedisCluster and its volumes, and create it again")),
                     null);
         }
         remove(cluster, client);
@@ -163,7 +162,7 @@ public final class RestoreReconciler {
                         .filter(set -> set.getMetadata().getName().equals(ClusterNames.primary(cluster)))
                         .findFirst();
         if (redis.isEmpty()) {
-            return new Restored(Optional.of(isFalse(TYPE, "Waiting", "its pods are not there yet")), before);
+            return new Restored(Optional.of(isFalse(TYPE, "Waiting", "waiting for the Redis pods to be created")), before);
         }
         Optional<String> rejected = deploy(cluster, redis.get(), source, client);
         if (rejected.isPresent()) {
@@ -183,11 +182,11 @@ public final class RestoreReconciler {
         client.resource(RestoreServer.service(cluster)).forceConflicts().serverSideApply();
         Optional<String> failure = pods.last(RestoreServer.CONTAINER).or(pods::obstacle);
         return new Restored(
-                Optional.of(failure.map(why -> isFalse(TYPE, UNREADABLE, why + ". It is tried again by itself"))
+                Optional.of(failure.map(why -> isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically"))
                         .orElseGet(() -> isFalse(
                                 TYPE,
                                 "Loading",
-                                "the pods load " + before.getKeys() + " keys of " + before.getPath()))),
+                                "the pods are loading " + before.getKeys() + " keys from " + before.getPath()))),
                 before);
     }
 
@@ -198,9 +197,9 @@ public final class RestoreReconciler {
         if (summary.isEmpty()) {
             return new Restored(
                     Optional.of(words.or(pods::obstacle)
-                            .map(why -> isFalse(TYPE, UNREADABLE, why + ". It is tried again by itself"))
+                            .map(why -> isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically"))
                             .orElseGet(
-                                    () -> isFalse(TYPE, "Reading", "the backup " + source.path() + " is looked at"))),
+                                    () -> isFalse(TYPE, "Reading", "inspecting the backup " + source.path()))),
                     null);
         }
         Optional<StatusCondition> problem = problem(cluster, summary.get());
@@ -212,7 +211,7 @@ public final class RestoreReconciler {
         found.setShards(summary.get().shards());
         found.setKeys(summary.get().keys());
         found.setExceedsMemory(RestoreCapacity.exceedsMemory(cluster, summary.get()) ? Boolean.TRUE : null);
-        return new Restored(Optional.of(isFalse(TYPE, "Loading", "the pods load " + found.getKeys() + " keys")), found);
+        return new Restored(Optional.of(isFalse(TYPE, "Loading", "the pods are loading " + found.getKeys() + " keys")), found);
     }
 
     private static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup) {
@@ -221,9 +220,9 @@ public final class RestoreReconciler {
             return Optional.of(isFalse(
                     TYPE,
                     OTHER_MODE,
-                    "the backup is of mode " + backup.mode() + ", which mode "
+                    "the backup was taken in " + backup.mode() + " mode and cannot be restored in "
                             + cluster.getSpec().getMode()
-                            + " can't load; delete this RedisCluster, and create it with mode: " + backup.mode()));
+                            + " mode; delete this RedisCluster, and create it with mode: " + backup.mode()));
         }
         return RestoreCapacity.problem(cluster, backup).map(why -> isFalse(TYPE, RestoreCapacity.TOO_LARGE, why));
     }
@@ -246,7 +245,7 @@ public final class RestoreReconciler {
             }
             if (backup.getStatus() == null || backup.getStatus().getPhase() != BackupPhase.Succeeded) {
                 throw new IllegalStateException("spec.restoreFrom.backup: the RedisBackup " + from.getBackup()
-                        + " has not succeeded, so there is nothing to restore; name another one: kubectl get rbak -n "
+                        + " has not succeeded, so there is nothing to restore; choose " + "another backup: kubectl get rbak -n "
                         + namespace);
             }
             source = new Source(
@@ -276,6 +275,6 @@ public final class RestoreReconciler {
                 Boolean.TRUE.equals(restored.getExceedsMemory())
                         ? "the backup " + restored.getPath() + " was loaded, but its " + restored.getKeys()
                                 + " keys exceed spec.memory, so Redis evicts some of them"
-                        : "it began with the " + restored.getKeys() + " keys of " + restored.getPath());
+                        : "restored " + restored.getKeys() + " keys from " + restored.getPath());
     }
 }

@@ -41,10 +41,10 @@ public final class ClientAccess {
         String what = there ? "Secret " + ClusterNames.bindingSecret(cluster) : "Service " + service;
         return error.or(() -> Optional.of(new BlockingError(
                 MISSING,
-                "clients need " + what + ", which is not there. "
+                "clients need " + what + ", which does not exist. "
                         + (ClusterSpec.isPaused(cluster)
                                 ? "Remove spec.paused to have it created"
-                                : "It is created in a moment"))));
+                                : "The operator will create it shortly"))));
     }
 
     /**
@@ -63,9 +63,9 @@ public final class ClientAccess {
                 .findFirst()
                 .map(step -> new BlockingError(
                         NO_ENDPOINT,
-                        "Service " + ClusterNames.primary(cluster) + " does not lead to the primary yet: "
+                        "Service " + ClusterNames.primary(cluster) + " does not route to the primary yet; pending step: "
                                 + step.describe()
-                                + " is still to be done. If that lasts, see: kubectl describe rdc "
+                                + ". If this persists, see: kubectl describe rdc "
                                 + cluster.getMetadata().getName() + " -n "
                                 + cluster.getMetadata().getNamespace()));
     }

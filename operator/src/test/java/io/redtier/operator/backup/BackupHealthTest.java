@@ -30,8 +30,8 @@ class BackupHealthTest {
         assertThat(late.truth()).isEqualTo(Truth.FALSE);
         assertThat(late.reason()).isEqualTo("Overdue");
         assertThat(late.message())
-                .isEqualTo("no backup succeeded since 2026-12-21T03:00:00Z; the last one: shop-1 of"
-                        + " 2026-12-20T03:00:05Z with 7 keys, 1.0 KiB. What failed: the disk is full");
+                .isEqualTo("no backup has succeeded since 2026-12-21T03:00:00Z; last successful backup: shop-1 from"
+                        + " 2026-12-20T03:00:05Z with 7 keys, 1.0 KiB. Last failure: the disk is full");
     }
 
     @Test

@@ -143,7 +143,7 @@ class BackupIT {
                 backup(namespace, "one", "small");
                 await("an attempt fails").atMost(ClusterUnderTest.PATIENCE).until(() -> String.valueOf(
                                 status(namespace, "one").getConditions())
-                        .contains("tried again"));
+                        .contains("retrying after an error"));
                 shop.apply(three.replace("shards: 3", "shards: 4"));
                 await("the Job is replaced").atMost(ClusterUnderTest.PATIENCE).until(() -> Integer.valueOf(4)
                         .equals(status(namespace, "one").getShards()));
@@ -214,12 +214,12 @@ class BackupIT {
                             .singleElement()
                             .extracting(Condition::getMessage)
                             .asString()
-                            .contains("tried again, since the volume is full; make it larger"));
+                            .contains("retrying after an error: the backup volume is full; expand it"));
             RedisBackupStatus slow = awaitEnd(namespace, "slow");
             assertThat(slow.getProgress()).isNull();
             assertThat(slow.getConditions()).singleElement().satisfies(condition -> {
                 assertThat(condition.getReason()).isEqualTo("TooLate");
-                assertThat(condition.getMessage()).contains("write a longer spec.backup.window");
+                assertThat(condition.getMessage()).contains("increase spec.backup.window");
             });
             shop.awaitHealthy();
             kubernetes

@@ -53,7 +53,7 @@ class BackupPlanTest {
                 .as("nothing moves before the maintenance window")
                 .hasSize(2);
         step.setDeferred(null);
-        assertObstacle(cluster, ALLOWED, "NotReady", "its slots are being moved");
+        assertObstacle(cluster, ALLOWED, "NotReady", "its slots are being migrated");
     }
 
     @Test
@@ -86,7 +86,7 @@ class BackupPlanTest {
                 Backups.cluster("mode: Sentinel", SENTINEL),
                 (type, name) -> null,
                 "DestinationMissing",
-                "write spec.backup.destination in the RedisCluster");
+                "set spec.backup.destination in the RedisCluster");
         assertObstacle(
                 Backups.cluster("mode: Cluster, shards: 3, " + VOLUME, "nodes: []"),
                 ALLOWED,

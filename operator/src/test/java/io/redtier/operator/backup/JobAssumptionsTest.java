@@ -36,9 +36,9 @@ class JobAssumptionsTest {
     void aJobIsOutdatedByScalingFailoverAndTls() {
         assertThat(change(TWO_SHARDS.replace("]", ", {pod: shop-4, role: Primary, ready: true, shard: 2}]")))
                 .contains("the shards have changed");
-        assertThat(change(TWO_SHARDS + ", plan: [{step: Move slots}]")).contains("the shards are being changed");
+        assertThat(change(TWO_SHARDS + ", plan: [{step: Move slots}]")).contains("resharding is in progress");
         assertThat(change(TWO_SHARDS.replace("shop-3, role: Replica", "shop-3, role: Primary")))
-                .contains("a pod that it reads from is no longer a ready replica");
+                .contains("a source pod is no longer a ready replica");
         assertThat(change(TWO_SHARDS + ", tls: {enabled: true}")).contains("TLS was turned on");
     }
 

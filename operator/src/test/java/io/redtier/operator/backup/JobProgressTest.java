@@ -17,9 +17,9 @@ class JobProgressTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {name: backup, state: {running: {}}} | Running | Running | snapshots are being stored
-            {name: backup, state: {terminated: {exitCode: 1, message: the volume is full}}} | Running | Running | snapshots are being stored; tried again, since the volume is full
+            {name: backup, state: {terminated: {exitCode: 1, message: the volume is full}}} | Running | Running | snapshots are being stored; retrying after an error: the volume is full
             {name: backup, state: {waiting: {reason: ImagePullBackOff, message: no such image}}} | Running | Running | snapshots are being stored; ImagePullBackOff: no such image
-            {name: verify, restartCount: 2, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}} | Failed | NotLoaded | the Redis that loads it to count its keys ends again and again (OOMKilled, exit code 137); it has the memory of a data pod: if that is too little, raise resources.limits.memory
+            {name: verify, restartCount: 2, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}} | Failed | NotLoaded | the Redis that verifies the backup keeps exiting (OOMKilled, exit code 137); it has the memory limit of a Redis pod. If that is too low, raise resources.limits.memory
             """)
     void isWhatKubernetesSaysOfThePod(String container, BackupPhase phase, String reason, String message) {
         JobProgress progress = JobProgress.of(job(""), pods(container), Optional.empty());
@@ -51,8 +51,8 @@ class JobProgressTest {
                 Optional.empty());
         assertThat(late.phase()).isEqualTo(BackupPhase.Failed);
         assertThat(late.condition().message())
-                .isEqualTo("it did not end within 2 minutes and was given up; write a longer spec.backup.window."
-                        + " What failed meanwhile: no answer");
+                .isEqualTo("the backup did not finish within 2 minutes and was aborted; increase spec.backup.window."
+                        + " Last error: no answer");
 
         JobProgress lost =
                 JobProgress.of(job("{type: Complete, status: 'True'}"), new PodWords(List.of()), Optional.empty());
@@ -70,7 +70,7 @@ class JobProgressTest {
         assertThat(JobProgress.of(job(""), new PodWords(List.of(pod)), Optional.empty())
                         .condition()
                         .message())
-                .isEqualTo("snapshots are being stored; no machine has room for its pod: 0/3 nodes are available");
+                .isEqualTo("snapshots are being stored; the pod cannot be scheduled: 0/3 nodes are available");
     }
 
     private static Job job(String condition) {

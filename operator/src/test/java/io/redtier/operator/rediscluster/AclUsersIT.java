@@ -116,7 +116,7 @@ class AclUsersIT {
                     .get()
                     .extracting(Condition::getMessage)
                     .asString()
-                    .startsWith("spec.auth.users[typo].commands: \"+gte\" is refused by shop-0");
+                    .startsWith("spec.auth.users[typo].commands: \"+gte\" is rejected by shop-0");
             shop.awaitEvents("UserRefused");
             assertOnEveryNode(shop, "first");
 

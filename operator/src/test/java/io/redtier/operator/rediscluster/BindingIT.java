@@ -72,7 +72,7 @@ class BindingIT {
 
             shop.awaitCondition("BindingRestricted", "False", "BindingUnrestricted");
             assertThat(shop.condition("BindingRestricted").get().getMessage())
-                    .contains("spec.auth.bindingUser: Client");
+                    .contains("spec.auth.bindingUser to Client");
             shop.awaitEvents("BindingUnrestricted");
             assertThat(shop.binding()).isEqualTo(before);
 

@@ -90,7 +90,7 @@ class GivenCertificateIT {
 
             shop.awaitCondition("ConfigurationApplied", "False", "CertificateRefused");
             assertThat(shop.condition("ConfigurationApplied").get().getMessage())
-                    .contains("spec.tls.secretRef: in the Secret given tls.crt is not a certificate in PEM");
+                    .contains("spec.tls.secretRef: in the Secret given, tls.crt is not a PEM certificate");
             assertThat(shop.binding()).containsEntry("ca.crt", before);
             try (UnifiedJedis client = TlsClient.connect(shop, shop.binding())) {
                 assertThat(client.set("some", "value")).isEqualTo("OK");

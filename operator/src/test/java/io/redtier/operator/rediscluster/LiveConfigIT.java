@@ -143,7 +143,7 @@ class LiveConfigIT {
             shop.apply(STANDALONE.formatted("databases: \"20\", io-threads: many"));
             shop.awaitCondition("ConfigurationApplied", "False", "RolloutFailed");
             assertThat(shop.condition("ConfigurationApplied").get().getMessage())
-                    .contains("shop-0 does not start, CrashLoopBackOff", "said: 'io-threads many': ");
+                    .contains("shop-0 does not start, CrashLoopBackOff", "logged: 'io-threads many': ");
             shop.awaitHealthy();
             awaitDirective(shop, "databases", "20");
             awaitDirective(shop, "io-threads", "1");

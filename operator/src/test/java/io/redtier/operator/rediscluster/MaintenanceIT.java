@@ -51,7 +51,7 @@ class MaintenanceIT {
             shop.awaitCondition("ConfigurationApplied", "False", "MaintenancePending");
             assertThat(shop.condition("MaintenancePending").orElseThrow().getMessage())
                     .contains(
-                            "image redis:7.0.15 instead of redis:7.0", "the window opens at ", "redtier.io/maintain=");
+                            "image redis:7.0.15 instead of redis:7.0", "the maintenance window opens at ", "redtier.io/maintain=");
             assertThat(shop.status().getPlan()).extracting(PlannedStep::getStep).contains("Restart the pods of shop");
             assertThat(shop.status().getPhase()).isEqualTo(Phase.Ready);
             await("a directive that needs no restart is set")
@@ -94,7 +94,7 @@ class MaintenanceIT {
             shop.apply(spec.replace("shards: 3", "shards: 4"));
             shop.awaitCondition("MaintenancePending", "True", "Waiting");
             assertThat(shop.condition("MaintenancePending").orElseThrow().getMessage())
-                    .contains("waits: Change 3 shards to 4");
+                    .contains("postponed: Change 3 shards to 4");
             assertThat(shop.pods(Labels.REDIS)).hasSize(3);
 
             openNow(shop);

@@ -117,7 +117,7 @@ class ObjectsOfOthersIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "blank-password", given)) {
             shop.awaitCondition("ConfigurationApplied", "False", "PasswordRefused");
             assertThat(shop.condition("ConfigurationApplied").get().getMessage())
-                    .contains("spec.auth.passwordSecretRef", "Secret mine", "begins or ends with a blank")
+                    .contains("spec.auth.passwordSecretRef", "Secret mine", "begins or ends with a space")
                     .doesNotContain("sesame");
             assertThat(shop.status().getBinding()).as("there is none yet").isNull();
             shop.awaitEvents("PasswordRefused");

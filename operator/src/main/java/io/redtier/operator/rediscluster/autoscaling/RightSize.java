@@ -30,19 +30,19 @@ public final class RightSize {
     public static String advice(RedisCluster cluster, List<PeakStatus> peaks, long maxBytes) {
         int memory = highest(peaks, PeakStatus::getMemoryPercent);
         int cpu = highest(peaks, PeakStatus::getCpuPercent);
-        String seen = "at most " + memory + " % of the memory and " + cpu + " % of a processor were used";
+        String seen = "peak usage was " + memory + " % of the memory and " + cpu + " % of a CPU core";
         if (cpu > CPU) {
             return seen + ": "
                     + (cluster.getSpec().getMode() == Mode.Cluster
                             ? "shards: " + (cluster.getSpec().getShards() * cpu + CPU - 1) / CPU
-                            : "mode Cluster, or more replicas for reads,")
-                    + " would have spread the work";
+                            : "Cluster mode, or more replicas for reads,")
+                    + " would have spread the load";
         }
         boolean fits = memory <= MEMORY && memory * 100 >= MEMORY * TOO_MUCH;
         return maxBytes == 0 || fits
-                ? seen + ": the size fits"
+                ? seen + ": the size is appropriate"
                 : seen + ": maxMemory: " + mebibytes(maxBytes * memory / MEMORY)
-                        + (memory > MEMORY ? " would have left room" : " would have been enough");
+                        + (memory > MEMORY ? " would have left enough headroom" : " would have been enough");
     }
 
     private static int highest(List<PeakStatus> peaks, ToIntFunction<PeakStatus> of) {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  */
 public final class RefusedDirectives {
 
-    private static final String OWNED = "it is owned by the operator; remove it";
-    private static final String DANGEROUS = "it would let a configuration run code or bypass protection; remove it";
+    private static final String OWNED = "the operator manages this directive; remove it";
+    private static final String DANGEROUS = "this directive could run code or bypass security controls; remove it";
     private static final Pattern NAME = Pattern.compile(ConfigRules.NAME);
     private static final Pattern FAMILIES = Pattern.compile(ConfigRules.FAMILIES);
     private static final Map<String, String> REASONS = reasons();
@@ -35,19 +35,19 @@ public final class RefusedDirectives {
     /** One sentence for a condition. */
     public static String describe(Map<String, String> refused) {
         return refused.entrySet().stream()
-                .map(entry -> "spec.config." + entry.getKey() + " is refused: " + entry.getValue())
+                .map(entry -> "spec.config." + entry.getKey() + " is rejected: " + entry.getValue())
                 .collect(Collectors.joining("; "));
     }
 
     private static Optional<String> reason(String name, String value) {
         if (!NAME.matcher(name).matches()) {
-            return Optional.of("this is no directive; write it in lower case as Redis spells it, as tcp-keepalive");
+            return Optional.of("this is not a valid directive name; use lower case as in " + "redis.conf, for example tcp-keepalive");
         }
         if (FAMILIES.matcher(name).find()) {
             return Optional.of(OWNED);
         }
         if (name.contains("slave") && !REASONS.containsKey(name)) {
-            return Optional.of("this is an old name; write the directive with replica in its place");
+            return Optional.of("this is a deprecated name; use the equivalent directive with replica in its name");
         }
         // Before the value, which is not repeated here: it may be a password.
         return Optional.ofNullable(REASONS.get(name)).or(() -> flaw(value));
@@ -55,7 +55,7 @@ public final class RefusedDirectives {
 
     private static Optional<String> flaw(String value) {
         if (value == null) {
-            return Optional.of("it has no value; write one");
+            return Optional.of("the value is empty; set a value");
         }
         return value.chars().anyMatch(Character::isISOControl)
                 ? Optional.of("its value \"" + escaped(value)
@@ -77,7 +77,7 @@ public final class RefusedDirectives {
         put(reasons, "use spec.persistence instead", ConfigRules.OF_PERSISTENCE);
         put(reasons, "use spec.auth instead", ConfigRules.OF_AUTH);
         put(reasons, OWNED, ConfigRules.OF_OPERATOR);
-        put(reasons, "with it sentinels may have nobody to promote; remove it", List.of(RedisConf.PRIORITY));
+        put(reasons, "it can leave the sentinels without a replica to promote; remove it", List.of(RedisConf.PRIORITY));
         put(reasons, DANGEROUS, ConfigRules.DANGEROUS_ONES);
         return reasons;
     }

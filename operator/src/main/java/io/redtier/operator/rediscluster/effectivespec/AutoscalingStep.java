@@ -180,12 +180,11 @@ public final class AutoscalingStep {
                 Optional.of(conflict.map(who -> isFalse(
                                 CONDITION,
                                 CONFLICT,
-                                who + " scales the replicas, too, so their number stays; delete it, or remove"
-                                        + " spec.autoscaling.maxReplicas"))
+                                who + " also scales the replicas, so the operator does not change their number; " + "delete it, or remove spec.autoscaling.maxReplicas"))
                         .orElseGet(() -> dryRun
                                 ? isFalse(CONDITION, "DryRun", text)
                                 : words.isEmpty()
-                                        ? isFalse(CONDITION, "NoLoadYet", "nodes are asked how busy they are")
+                                        ? isFalse(CONDITION, "NoLoadYet", "waiting for the first load measurements of the Redis nodes")
                                         : isTrue(CONDITION, "Scaling", text))));
     }
 
@@ -229,7 +228,7 @@ public final class AutoscalingStep {
         int next = stays ? nodes : decided;
         Load now = loads.get(loads.size() - 1);
         words.add(next + " " + what + "; needed by memory: " + (int) Math.ceil(now.memory())
-                + ", by operations and processor: " + (int) Math.ceil(now.work()));
+                + ", by operations and CPU: " + (int) Math.ceil(now.work()));
         if (!stays && isOn(cluster)) {
             String at = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
             if (fewer) {

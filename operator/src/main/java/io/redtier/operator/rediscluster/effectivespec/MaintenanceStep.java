@@ -55,7 +55,7 @@ public final class MaintenanceStep {
                     && ClusterSpec.servesTls(cluster) != ClusterSpec.wantsTls(cluster)) {
                 all.add(new Deferred(
                         "Turn TLS " + (ClusterSpec.wantsTls(cluster) ? "on" : "off"),
-                        "clients have to connect differently"));
+                        "clients must change their connection settings"));
             }
             if (!window.allows(Disruption.POD_TEMPLATE)) {
                 ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class))
@@ -96,7 +96,7 @@ public final class MaintenanceStep {
                 asked == present
                         ? Optional.empty()
                         : Optional.of(new Deferred(
-                                "Change " + present + " shards to " + asked, "slots are moved between nodes for it")));
+                                "Change " + present + " shards to " + asked, "slots must be migrated between nodes")));
     }
 
     /** Whether anything waits; empty without a maintenance window. */
@@ -106,19 +106,19 @@ public final class MaintenanceStep {
             return Optional.empty();
         }
         String next = window.fault().orElseGet(() -> window.opens()
-                .map(at -> "the window opens at " + at.truncatedTo(ChronoUnit.SECONDS))
-                .orElse("the window is open"));
+                .map(at -> "the maintenance window opens at " + at.truncatedTo(ChronoUnit.SECONDS))
+                .orElse("the maintenance window is open"));
         if (deferred.isEmpty()) {
             return Optional.of(isFalse(CONDITION, window.fault().isPresent() ? INVALID : "NothingWaits", next));
         }
         return Optional.of(isTrue(
                 CONDITION,
                 window.fault().isPresent() ? INVALID : WAITING,
-                next + "; until then waits: "
+                next + "; postponed: "
                         + deferred.stream()
                                 .map(step -> step.describe() + " (" + step.reason() + ")")
                                 .collect(Collectors.joining(", "))
-                        + ". To have it done now: kubectl annotate rdc "
+                        + ". To apply now: kubectl annotate rdc "
                         + cluster.getMetadata().getName() + " -n "
                         + cluster.getMetadata().getNamespace() + " --overwrite " + MaintenanceWindow.ANNOTATION
                         + "=$(date +%s)"));

@@ -81,7 +81,7 @@ public final class MinorUpgradeStep {
         }
         if (before != null && before.getPhase() == UpdatePhase.Updating) {
             return new Report(
-                    before, Optional.of(isFalse(CONDITION, "Updating", "pods get version " + before.getVersion())));
+                    before, Optional.of(isFalse(CONDITION, "Updating", "upgrading the pods to version " + before.getVersion())));
         }
         try {
             return next(cluster, asked.get(), before, state, window, context);
@@ -130,7 +130,7 @@ public final class MinorUpgradeStep {
                     Optional.of(isTrue(
                             CONDITION,
                             "UpToDate",
-                            "the ConfigMap " + VersionCatalogue.NAME + " names nothing later than " + present)));
+                            "the ConfigMap " + VersionCatalogue.NAME + " lists no version newer than " + present)));
         }
         String version = successor.get();
         if (before != null && version.equals(before.getRefused())) {
@@ -139,8 +139,8 @@ public final class MinorUpgradeStep {
                     Optional.of(isFalse(
                             CONDITION,
                             TAKEN_BACK,
-                            version + " was taken back: " + before.getFailure()
-                                    + ". Write another version into the ConfigMap " + VersionCatalogue.NAME)));
+                            version + " was rolled back: " + before.getFailure()
+                                    + ". Set another version in the ConfigMap " + VersionCatalogue.NAME)));
         }
         if (!window.allows(Disruption.MINOR_UPGRADE)) {
             return new Report(
@@ -148,28 +148,28 @@ public final class MinorUpgradeStep {
                     Optional.of(isFalse(
                             CONDITION,
                             "WaitingForWindow",
-                            "version " + version + " is to come"
-                                    + window.opens().map(at -> " at " + at).orElse(""))));
+                            "the upgrade to " + version + " is waiting for the maintenance window"
+                                    + window.opens().map(at -> ", which opens at " + at).orElse(""))));
         }
         if (!isSettled(cluster, state) || state.rollout().refusal().isPresent()) {
             return new Report(
                     before,
                     Optional.of(
-                            isFalse(CONDITION, "WaitingForHealth", "version " + version + " comes when all is well")));
+                            isFalse(CONDITION, "WaitingForHealth", "the upgrade to " + version + " is waiting for the RedisCluster to become healthy")));
         }
         Optional<String> obstacle = firstOnes.begin(
                 cluster, version, context.getPrimaryCache().list().toList());
         if (obstacle.isPresent()) {
             return new Report(
                     before,
-                    Optional.of(isFalse(CONDITION, "WaitingForOthers", "version " + version + ": " + obstacle.get())));
+                    Optional.of(isFalse(CONDITION, "WaitingForOthers", "the upgrade to " + version + " is waiting: " + obstacle.get())));
         }
         UpdateStatus update = new UpdateStatus();
         update.setFrom(asked);
         update.setVersion(version);
         update.setPrevious(present);
         update.setPhase(UpdatePhase.Updating);
-        return new Report(update, Optional.of(isFalse(CONDITION, "Updating", "pods get version " + version)));
+        return new Report(update, Optional.of(isFalse(CONDITION, "Updating", "upgrading the pods to version " + version)));
     }
 
     private VersionCatalogue catalogue(KubernetesClient client) {

@@ -46,7 +46,7 @@ public final class ExporterCondition {
                 .orElseGet(RollingSet::none);
         List<String> troubles = new RollingUpdate(RollingSet.none(), exporters).troubles();
         if (!troubles.isEmpty()) {
-            return Optional.of(isFalse(TYPE, FAILING, troubles.get(0) + ". Redis serves on. " + remedy(cluster)));
+            return Optional.of(isFalse(TYPE, FAILING, troubles.get(0) + ". Redis keeps serving. " + remedy(cluster)));
         }
         if (podMonitor.isPresent()) {
             return Optional.of(isFalse(TYPE, UNMONITORED, podMonitor.get()));
@@ -60,7 +60,7 @@ public final class ExporterCondition {
     }
 
     private static String remedy(RedisCluster cluster) {
-        return "Correct spec.exporter, or what this names; for more see: kubectl describe pods -l " + Labels.CLUSTER
+        return "Correct spec.exporter or the object that the error names; see: kubectl describe pods -l " + Labels.CLUSTER
                 + "="
                 + cluster.getMetadata().getName() + "," + Labels.COMPONENT + "=" + Labels.EXPORTER + " -n "
                 + cluster.getMetadata().getNamespace();

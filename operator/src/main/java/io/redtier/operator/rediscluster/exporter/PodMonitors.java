@@ -79,13 +79,12 @@ public final class PodMonitors {
             if (wanted.isEmpty()) {
                 // Where the operator may not look, it has written none.
                 boolean none = unknown || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
-                return none ? Optional.empty() : Optional.of("the PodMonitor can't be deleted: " + e.getMessage());
+                return none ? Optional.empty() : Optional.of("the PodMonitor cannot be deleted: " + e.getMessage());
             }
             return Optional.of(
                     unknown
-                            ? "there are no PodMonitors here: install Prometheus Operator, or write"
-                                    + " spec.monitoring.podMonitor: false for annotations instead"
-                            : "the PodMonitor can't be written: " + ServerRefusal.advice(e));
+                            ? "the PodMonitor CRD is not installed; install Prometheus Operator, or set " + "spec.monitoring.podMonitor: false to use annotations instead"
+                            : "the PodMonitor cannot be applied: " + ServerRefusal.advice(e));
         }
     }
 

@@ -52,17 +52,16 @@ public final class ExternalAccessCondition {
                     TYPE,
                     "NoAddress",
                     balanced
-                            ? "the Service " + name + " has no address yet; where nothing gives out addresses of load"
-                                    + " balancers, write type: NodePort"
-                            : "no pod of Redis is on a Kubernetes node yet"));
+                            ? "the Service " + name + " has no external address yet; if the Kubernetes cluster has no " + "load balancer controller, set type: NodePort"
+                            : "no Redis pod is scheduled on a Kubernetes node yet"));
         }
         String host = endpoint.get().substring(0, endpoint.get().lastIndexOf(':'));
         if (Certificates.files(context).filter(files -> !files.isNamed(host)).isPresent()) {
             return Optional.of(isFalse(
                     TYPE,
                     "NotCertified",
-                    "the certificate does not name " + host
-                            + ", so clients refuse it; add that as subject alternative name"));
+                    "the certificate is not valid for " + host
+                            + ", so clients reject it; add that host as a subject alternative name"));
         }
         boolean ready = context.getSecondaryResourcesAsStream(Deployment.class)
                 .filter(deployment -> deployment.getMetadata().getName().equals(name))
@@ -74,10 +73,10 @@ public final class ExternalAccessCondition {
                         ? isTrue(
                                 TYPE,
                                 "Reachable",
-                                "at " + endpoint.get()
+                                "reachable at " + endpoint.get()
                                         + (ClusterSpec.wantsTls(cluster)
                                                 ? ""
-                                                : "; passwords can be read on the way, write tls: {enabled: true}"))
+                                                : "; passwords are sent unencrypted, so set tls: {enabled: true}"))
                         : isFalse(
                                 TYPE,
                                 "NotReady",

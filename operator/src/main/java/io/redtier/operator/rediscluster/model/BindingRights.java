@@ -51,19 +51,18 @@ public final class BindingRights {
         String secret = "the Secret " + ClusterNames.bindingSecret(cluster);
         if (isClient(cluster, bound)) {
             return bound.filter(ClientUser.NAME::equals).isPresent()
-                    ? isTrue(TYPE, "Client", secret + " holds a user for apps, who can't change the server")
+                    ? isTrue(TYPE, "Client", secret + " holds an application user that cannot reconfigure the server")
                     : isFalse(
                             TYPE,
                             "NotApplied",
                             secret
-                                    + " does not hold the user for apps yet; if that lasts, ConfigurationApplied says why");
+                                    + " does not hold the application user yet; if this persists, " + "see the condition ConfigurationApplied");
         }
         return cluster.getSpec().getAuth().getBindingUser() != null
-                ? isFalse(TYPE, ADMINISTRATOR, secret + " holds the user default with all rights, as the spec says")
+                ? isFalse(TYPE, ADMINISTRATOR, secret + " holds the default user with full permissions, as the spec requests")
                 : isFalse(
                         TYPE,
                         UNRESTRICTED,
-                        secret + " holds the user default with all rights. Write spec.auth.bindingUser: Client if apps"
-                                + " alone use it, or Administrator");
+                        secret + " holds the default user with full permissions. Set spec.auth.bindingUser to " + "Client if only apps use it, or else to Administrator");
     }
 }

@@ -58,9 +58,8 @@ public final class Passwords {
             secrets.forget(cluster);
             return Optional.of(new BlockingError(
                     "PasswordRefused",
-                    "spec.auth.passwordSecretRef: the password under " + key + " of the Secret " + name
-                            + " begins or ends with a blank, or holds a line break or another control character, which"
-                            + " files and scripts would lose; replace it by one without: " + create
+                    "spec.auth.passwordSecretRef: the password under " + key + " in the Secret " + name
+                            + " begins or ends with a space, or contains a line break or another control " + "character, which files and scripts would drop; replace it: " + create
                             + " --dry-run=client -o yaml | kubectl apply -f -"));
         }
         context.managedWorkflowAndDependentResourceContext().put(GIVEN, password.get());

@@ -131,13 +131,12 @@ public record RetainedVolumes(List<KeptVolume> all) {
         Mode held = others.get(0).note().orElseThrow().mode();
         return Optional.of(new BlockingError(
                 OTHER_MODE,
-                "the volumes of an earlier RedisCluster " + name + " hold data of mode " + held + ", which mode "
-                        + cluster.getSpec().getMode() + " can't read: "
+                "the volumes retained from a previous RedisCluster " + name + " hold data in " + held + " mode, which "
+                        + cluster.getSpec().getMode() + " mode cannot read: "
                         + others.stream().map(KeptVolume::name).collect(Collectors.joining(", "))
-                        + ". Nothing is started, and they stay as they are. If the data is not wanted, delete it, and this"
-                        + " starts empty: kubectl delete pvc -n " + namespace + " -l " + Labels.CLUSTER + "=" + name
+                        + ". No pods are started, and the volumes are unchanged. To discard the" + " data and start empty: kubectl delete pvc -n " + namespace + " -l " + Labels.CLUSTER + "=" + name
                         // Last, for that is what a short message keeps.
-                        + ". To have the data: kubectl delete rdc " + name + " -n " + namespace
+                        + ". To keep the data: kubectl delete rdc " + name + " -n " + namespace
                         + ", and apply it with mode: " + held));
     }
 

@@ -46,7 +46,7 @@ public final class Zones {
                 return null;
             }
             LOG.warnf(
-                    "The operator may not read node %s, so it keeps the copies of a shard apart by node, not by zone: %s",
+                    "The operator has no permission to read Kubernetes node %s, so it spreads " + "the copies of a shard across nodes, not zones: %s",
                     name, ServerRefusal.words(e));
             return "";
         }

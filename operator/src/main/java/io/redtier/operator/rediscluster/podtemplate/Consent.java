@@ -27,16 +27,16 @@ public final class Consent {
     public static Optional<String> objection(Reference reference, HasMetadata object, RedisCluster cluster) {
         String kind = HasMetadata.getKind(reference.kind());
         if (reference.name().isEmpty()) {
-            return Optional.of("spec.podTemplate.spec uses a " + kind + " without its name; write the name");
+            return Optional.of("spec.podTemplate.spec references a " + kind + " without a name; set the name");
         }
         if (isOwnPassword(reference, object, cluster) || object != null && UseConsent.isGiven(object)) {
             return Optional.empty();
         }
-        return Optional.of("spec.podTemplate.spec names the " + kind + " " + reference.name()
+        return Optional.of("spec.podTemplate.spec references the " + kind + " " + reference.name()
                 + (object == null
                         ? ", which does not exist in namespace "
                                 + cluster.getMetadata().getNamespace() + "; create it, and allow its use: "
-                        : ", which does not allow that; somebody who may change it can: ")
+                        : ", which has no opt-in label for this use; a user who can edit it can add the label: ")
                 + command(kind, reference.name(), cluster));
     }
 
@@ -56,9 +56,9 @@ public final class Consent {
                 && !UseConsent.isGiven(service);
         return !taken
                 ? Optional.empty()
-                : Optional.of("the labels of spec.podTemplate.metadata would send requests for the Service "
-                        + service.getMetadata().getName() + " to Redis, since it selects " + selector
-                        + "; write other labels or, if that is wanted: "
+                : Optional.of("the labels in spec.podTemplate.metadata would route traffic for the Service "
+                        + service.getMetadata().getName() + " to Redis, because the Service selects " + selector
+                        + "; use other labels or, if this is intended: "
                         + command("Service", service.getMetadata().getName(), cluster));
     }
 

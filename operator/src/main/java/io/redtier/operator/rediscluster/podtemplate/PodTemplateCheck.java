@@ -59,7 +59,7 @@ public final class PodTemplateCheck {
         }
         return Optional.of(new BlockingError(
                 "Refused",
-                String.join("; ", objections) + ". Nothing of this generation but its users is applied until then"));
+                String.join("; ", objections) + ". Until this is fixed, only the users of this generation are applied"));
     }
 
     private boolean isFresh(Passed last, RedisCluster cluster) {
@@ -81,10 +81,10 @@ public final class PodTemplateCheck {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
-            return Optional.of("spec.podTemplate.spec names the " + HasMetadata.getKind(reference.kind()) + " "
+            return Optional.of("spec.podTemplate.spec references the " + HasMetadata.getKind(reference.kind()) + " "
                     + reference.name()
-                    + ", and the operator may not see whether that allows it; give its role the verb get on "
-                    + HasMetadata.getPlural(reference.kind()) + ", as the chart of its version does");
+                    + ", but the operator has no permission to check its opt-in label; " + "grant the operator's role the verb get on "
+                    + HasMetadata.getPlural(reference.kind()) + ", as the Helm chart of this version does");
         }
     }
 

@@ -78,7 +78,7 @@ public final class PodTemplateMerge {
         try {
             return GivenPodSpec.JSON.convertValue(merged, PodTemplateSpec.class);
         } catch (IllegalArgumentException e) {
-            throw new IllegalStateException("spec.podTemplate has passed its rules and is none", e);
+            throw new IllegalStateException("spec.podTemplate passed validation but is not a valid pod template", e);
         }
     }
 

@@ -105,18 +105,18 @@ public final class PodTemplateRules {
         faults.addAll(SecurityRules.ofPod(pod.path("securityContext")));
         boolean named = !pod.path("serviceAccountName").asText().isEmpty();
         if (pod.path("automountServiceAccountToken").asBoolean() && !named) {
-            fault("automountServiceAccountToken", "say whose token it is: write serviceAccountName, too");
+            fault("automountServiceAccountToken", "a token needs an explicit service account; also set serviceAccountName");
         }
         Set<String> names = new HashSet<>();
         for (String list : List.of("containers", "initContainers")) {
             each(pod.path(list), list, (container, path) -> {
                 String name = container.path("name").asText();
                 if (!names.add(name)) {
-                    fault(path, "there is another container with the name " + name + "; write another name");
+                    fault(path, "another container is already named " + name + "; use another name");
                 }
                 boolean own = Set.of(Labels.REDIS, Labels.SENTINEL).contains(name);
                 if (own && list.equals("initContainers")) {
-                    fault(path, "a container of Redtier has the name " + name + "; write another name");
+                    fault(path, "Redtier reserves the container name " + name + "; use another name");
                 }
                 container(container, path, own);
             });
@@ -146,7 +146,7 @@ public final class PodTemplateRules {
                         .findFirst()
                         .ifPresent(taken -> fault(
                                 at + ".mountPath",
-                                "Redtier has its own files in " + taken + "; write another path, for example /mnt/"
+                                "Redtier mounts its own files at " + taken + "; use another path, for example /mnt/"
                                         + mount.path("name").asText()));
             });
             return;
@@ -154,17 +154,16 @@ public final class PodTemplateRules {
         if (container.path("image").asText().isEmpty()) {
             fault(
                     path + ".image",
-                    "a container that is added needs an image; write one, for example"
-                            + " registry.example.com/exporter:1.2");
+                    "an additional container needs an image; set one, for example" + " registry.example.com/exporter:1.2");
         }
         each(container.path("ports"), path + ".ports", (port, at) -> {
             if (port.path("hostPort").asInt() != 0 || port.has("hostIP")) {
-                fault(at, "ports of the machine are not for these pods; remove hostPort and hostIP");
+                fault(at, "host ports are not allowed; remove hostPort and hostIP");
             }
             if (OWN_PORTS.contains(port.path("containerPort").asInt())
                     || Set.of(Labels.REDIS, Labels.SENTINEL)
                             .contains(port.path("name").asText())) {
-                fault(at, "Redis has this port, or its name; write another one");
+                fault(at, "Redis already uses this port number or name; use another one");
             }
         });
         hosts(container, path);
@@ -176,7 +175,7 @@ public final class PodTemplateRules {
             String at = path + "." + field.getKey();
             if (Set.of("httpGet", "tcpSocket").contains(field.getKey())
                     && !field.getValue().path("host").asText().isEmpty()) {
-                fault(at + ".host", "probes and hooks may ask the pod itself alone; remove host");
+                fault(at + ".host", "probes and hooks may only connect to the pod itself; remove host");
             }
             hosts(field.getValue(), at);
         });
@@ -185,13 +184,13 @@ public final class PodTemplateRules {
     private void volume(JsonNode volume, String path, boolean serviceAccount) {
         String name = volume.path("name").asText();
         if (OWN_VOLUMES.contains(name)) {
-            fault(path, "a volume of Redtier has the name " + name + "; write another name");
+            fault(path, "Redtier reserves the volume name " + name + "; use another name");
         }
         only(VOLUME, volume, path + ".", "volume.");
         each(volume.at("/projected/sources"), path + ".projected.sources", (source, at) -> {
             only(PROJECTED, source, at + ".", "volume.");
             if (source.has("serviceAccountToken") && !serviceAccount) {
-                fault(at + ".serviceAccountToken", "say whose token it is: write serviceAccountName, too");
+                fault(at + ".serviceAccountToken", "a token needs an explicit service account; also set serviceAccountName");
             }
         });
     }
@@ -205,10 +204,8 @@ public final class PodTemplateRules {
             fault(
                     path + field,
                     instead != null
-                            ? "write it as " + instead + " instead"
-                            : "Redtier relies on its own value here, or it would give the pods more than Pod Security"
-                                    + " level restricted and the rights of the RedisCluster's author allow; remove it."
-                                    + " Possible here: "
+                            ? "use " + instead + " instead"
+                            : "Redtier manages this field, or it would exceed the restricted Pod Security Standard or " + "the permissions of the RedisCluster's author; remove it. Allowed fields: "
                                     + String.join(
                                             ", ", allowed.stream().sorted().toList()));
         });

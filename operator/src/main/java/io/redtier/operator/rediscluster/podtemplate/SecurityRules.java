@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class SecurityRules {
 
     private static final String ANY_BUT_ROOT =
-            "root is not allowed; write another user, or userId: FromCluster in spec.podTemplate";
+            "root is not allowed; use another user, or set userId: FromCluster in spec.podTemplate";
 
     private static final Predicate<JsonNode> NOT_ROOT = user -> user.asLong() != 0;
     private static final Predicate<JsonNode> ANY = value -> true;
@@ -27,7 +27,7 @@ final class SecurityRules {
                     new Rule(
                             profile -> Set.of("RuntimeDefault", "Localhost")
                                     .contains(profile.path("type").asText()),
-                            "write type: RuntimeDefault or Localhost"));
+                            "set type to RuntimeDefault or Localhost"));
     private static final Map<String, Rule> POD = Map.of(
             "fsGroup", new Rule(ANY, ""),
             "fsGroupChangePolicy", new Rule(ANY, ""),
@@ -36,11 +36,11 @@ final class SecurityRules {
     private static final Map<String, Rule> CONTAINER = Map.of(
             "readOnlyRootFilesystem", new Rule(ANY, ""),
             "privileged", new Rule(value -> !value.asBoolean(), "privileged containers are not allowed; remove it"),
-            "allowPrivilegeEscalation", new Rule(value -> !value.asBoolean(), "this is not allowed; remove it"),
+            "allowPrivilegeEscalation", new Rule(value -> !value.asBoolean(), "privilege escalation is not allowed; remove it"),
             "capabilities",
                     new Rule(
                             SecurityRules::areFew,
-                            "containers drop ALL capabilities and may add NET_BIND_SERVICE alone; remove the others"));
+                            "containers must drop ALL capabilities and may add only NET_BIND_SERVICE; remove the others"));
 
     private SecurityRules() {}
 
@@ -71,7 +71,7 @@ final class SecurityRules {
             if (rule == null) {
                 faults.add(new Fault(
                         path + "." + field.getKey(),
-                        "not allowed, for it can take protection from the pods; remove it"));
+                        "not allowed, because it can weaken the security of the pods; remove it"));
             } else if (!field.getValue().isNull() && !rule.allows().test(field.getValue())) {
                 faults.add(new Fault(path + "." + field.getKey(), rule.otherwise()));
             }

@@ -40,7 +40,7 @@ final class StrictPodSpec {
         } catch (JsonMappingException e) {
             return Optional.of(fault(e));
         } catch (JsonProcessingException e) {
-            return Optional.of(new Fault("", "this can't be read; kubectl explain pod.spec shows how it is written"));
+            return Optional.of(new Fault("", "the value cannot be parsed; see kubectl explain pod.spec for the format"));
         }
     }
 
@@ -58,7 +58,7 @@ final class StrictPodSpec {
         if (e instanceof UnrecognizedPropertyException unknown) {
             return new Fault(
                     path.toString(),
-                    "there is no such field; the fields here are "
+                    "unknown field; valid fields are "
                             + String.join(
                                     ", ",
                                     new TreeSet<>(unknown.getKnownPropertyIds().stream()
@@ -66,6 +66,6 @@ final class StrictPodSpec {
                                             .toList())));
         }
         return new Fault(
-                path.toString(), "a value of another type is expected; kubectl explain " + type + " shows which");
+                path.toString(), "the value has the wrong type; kubectl explain " + type + " shows the expected type");
     }
 }

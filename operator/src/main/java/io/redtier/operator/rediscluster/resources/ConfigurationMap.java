@@ -153,7 +153,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
         try (InputStream in = ConfigurationMap.class.getResourceAsStream("/redtier/rediscluster/" + name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("the operator's own script " + name + " can't be read", e);
+            throw new UncheckedIOException("the operator's own script " + name + " cannot be read", e);
         }
     }
 }

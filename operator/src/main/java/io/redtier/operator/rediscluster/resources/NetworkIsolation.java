@@ -49,16 +49,15 @@ public final class NetworkIsolation {
             return isTrue(
                     TYPE,
                     "Applied",
-                    "NetworkPolicy " + name + " admits pods of this namespace and of spec.access.allowedNamespaces;"
-                            + " the Kubernetes cluster's network has to enforce it");
+                    "NetworkPolicy " + name + " allows pods in this namespace and in spec.access.allowedNamespaces; " + "the Kubernetes network plugin must enforce it");
         }
         if (isWanted(cluster, false)) {
             return isFalse(
                     TYPE,
                     "NotApplied",
-                    "there is no NetworkPolicy " + name + " yet; if that lasts, ConfigurationApplied says why");
+                    "there is no NetworkPolicy " + name + " yet; if this persists, see the condition ConfigurationApplied");
         }
-        String open = "any pod can connect that no other NetworkPolicy stops";
+        String open = "any pod can connect unless another NetworkPolicy blocks it";
         boolean given = cluster.getSpec().getNetworkPolicy() != null
                 && cluster.getSpec().getNetworkPolicy().getEnabled() != null;
         return given
@@ -66,7 +65,6 @@ public final class NetworkIsolation {
                 : isFalse(
                         TYPE,
                         OPEN,
-                        open + ". Write spec.networkPolicy: {enabled: true} to admit only this namespace and"
-                                + " spec.access.allowedNamespaces, or enabled: false");
+                        open + ". Set spec.networkPolicy: {enabled: true} to allow only this namespace and " + "spec.access.allowedNamespaces, or set enabled: false");
     }
 }

@@ -98,7 +98,7 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
                 : container.getLastState().getTerminated();
         return last == null
                 ? ""
-                : "it ended with exit code " + last.getExitCode()
+                : "the container exited with code " + last.getExitCode()
                         + (last.getReason() == null ? "" : " (" + last.getReason() + ")")
                         // Who was killed said nothing of it.
                         + (last.getExitCode() == 1 ? terminationMessage(Objects.toString(last.getMessage(), "")) : "");
@@ -118,7 +118,7 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
         }
         int last = lines.size() - 1;
         boolean quoted = last > 0 && lines.get(last - 1).startsWith(QUOTE);
-        return " and said: " + (quoted ? lines.get(last - 1).substring(QUOTE.length()) + ": " : "") + lines.get(last);
+        return " and logged: " + (quoted ? lines.get(last - 1).substring(QUOTE.length()) + ": " : "") + lines.get(last);
     }
 
     private static Optional<PodStartFailure> unschedulable(Pod pod) {

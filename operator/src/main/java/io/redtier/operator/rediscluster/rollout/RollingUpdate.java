@@ -82,7 +82,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                 .filter(RollingPod::isWreck)
                 .<Step>map(pod -> new Restart(
                         pod,
-                        "it does not run (" + pod.failure().orElseThrow().reason() + "), and the spec has changed"))
+                        "the pod is not running (" + pod.failure().orElseThrow().reason() + "), and the spec has changed"))
                 .toList();
         if (!wrecks.isEmpty()) {
             return Next.of(wrecks);
@@ -93,7 +93,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         List<Step> cutOff = sentinels.outdated().stream()
                 .filter(pod -> pod.encrypted() != sentinels.encrypted() && !pod.terminating())
                 .<Step>map(pod -> new Restart(
-                        pod, true, "the nodes speak " + (sentinels.encrypted() ? "TLS" : "without TLS") + " now"))
+                        pod, true, "the Redis nodes now communicate " + (sentinels.encrypted() ? "over TLS" : "without TLS")))
                 .toList();
         if (!cutOff.isEmpty()) {
             // All at once: they can connect to no node any more, so one after the other would take long and help
@@ -108,12 +108,12 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                             .filter(pod -> alone.contains(pod.name()) && sole.isIn(pod))
                             .toList();
             return last(sentinels, pod -> true)
-                    .map(pod -> restart(pod, "it runs with an earlier template"))
+                    .map(pod -> restart(pod, "the pod has an outdated template"))
                     .or(() -> replica(groups, alone))
                     .or(() -> primary(groups))
                     .or(() -> last(data, pod -> alone.contains(pod.name()) && !held.contains(pod))
                             .map(pod ->
-                                    restart(pod, "it runs with an earlier template, and nobody could take its place")))
+                                    restart(pod, "the pod has an outdated template, and no replica can take over")))
                     .map(step -> Next.of(List.of(step)))
                     .orElseGet(() -> held.isEmpty() ? Next.NOTHING : hold(held, sole));
         }
@@ -129,7 +129,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     public Optional<Next> brokenSentinels(Set<String> cutOff, List<ReplicationGroup> groups) {
         List<Step> steps = sentinels.outdated().stream()
                 .filter(pod -> !pod.terminating() && !pod.isWreck() && (!pod.ready() || cutOff.contains(pod.name())))
-                .<Step>map(pod -> new Restart(pod, true, "the sentinel does not work, and has an earlier template"))
+                .<Step>map(pod -> new Restart(pod, true, "the sentinel is unhealthy and has an outdated template"))
                 .toList();
         return steps.isEmpty() || groups.isEmpty() ? Optional.empty() : Optional.of(Next.of(steps));
     }
@@ -143,7 +143,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         return new Next(
                 List.of(),
                 pods.stream()
-                        .map(pod -> restart(pod, "a person has to allow it: see the condition ConfigurationApplied"))
+                        .map(pod -> restart(pod, "the restart requires approval: see the condition ConfigurationApplied"))
                         .toList(),
                 Optional.of(sole.describe(pods, data.template())));
     }
@@ -192,7 +192,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                         .filter(pod -> groups.stream()
                                 .noneMatch(group -> group.primary().equals(pod.name())))
                         .findFirst()
-                        .map(pod -> restart(pod, "it does not serve, and the spec has changed"))
+                        .map(pod -> restart(pod, "the pod is not serving, and the spec has changed"))
                 : Optional.empty();
     }
 
@@ -207,7 +207,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     private Optional<Step> replica(List<ReplicationGroup> groups, Set<String> alone) {
         Set<String> primaries = groups.stream().map(ReplicationGroup::primary).collect(Collectors.toSet());
         return last(data, pod -> !primaries.contains(pod.name()) && !alone.contains(pod.name()))
-                .map(pod -> restart(pod, "it runs with an earlier template"));
+                .map(pod -> restart(pod, "the pod has an outdated template"));
     }
 
     private Optional<Step> primary(List<ReplicationGroup> groups) {
@@ -216,7 +216,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
             if (outdated.contains(group.primary()) && !group.replicas().isEmpty()) {
                 return group.handover()
                         .apply(
-                                "all others run with the new template; what was acknowledged is kept, and it follows as the last");
+                                "all other pods have the new template; the switchover keeps " + "acknowledged writes, and the old primary restarts last");
             }
         }
         return Optional.empty();

@@ -49,12 +49,11 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
     Problem describeWithout(String template) {
         return new Problem(
                 REASON,
-                "replicas that are to go stay until all others run with the new template",
+                "excess replicas are kept until all other pods run with the new template",
                 List.of(approval(
                         edit,
                         template,
-                        "let them go now and restart their primaries without a copy; what these hold in memory alone is"
-                                + " lost then")));
+                        "remove them now and restart their primaries without a copy, " + "losing the data that is only in memory")));
     }
 
     /** Why {@code pods} are not replaced. */
@@ -65,8 +64,8 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
                 .collect(Collectors.joining(", "));
         return new Problem(
                 REASON,
-                "not restarted with the new template, for no other pod and no disk has what they hold in memory: "
+                "these pods are not restarted with the new template, because their " + "memory holds the only copy of their data: "
                         + held + ". " + wayOut,
-                List.of(approval(edit, template, "restart " + names + " all the same, and lose that data")));
+                List.of(approval(edit, template, "restart " + names + " anyway and lose that data")));
     }
 }

@@ -19,7 +19,7 @@ final class TemplateChange {
                 .map(image -> "image " + image.getValue()
                         + (old.containsKey(image.getKey()) ? " instead of " + old.get(image.getKey()) : ""))
                 .collect(Collectors.joining(", "));
-        return images.isEmpty() ? "other settings of the pods" : images;
+        return images.isEmpty() ? "other pod settings" : images;
     }
 
     private static Map<String, String> images(PodTemplateSpec template) {

@@ -86,11 +86,11 @@ public final class UnboundClaims {
         } catch (KubernetesClientException e) {
             return Optional.of(new BlockingError(
                     KEPT,
-                    "claims without a volume could not be replaced, it is tried again: " + ServerRefusal.advice(e)
-                            + ". By hand: kubectl delete pvc -n "
+                    "unbound PersistentVolumeClaims could not be replaced, and the operator will retry: " + ServerRefusal.advice(e)
+                            + ". To delete them manually: kubectl delete pvc -n "
                             + cluster.getMetadata().getNamespace() + " " + names.replace(",", "")));
         }
-        return Optional.of(new BlockingError(REPLACED, "claims without a volume are made anew by the spec: " + names));
+        return Optional.of(new BlockingError(REPLACED, "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
     }
 
     private static void remove(RedisCluster cluster, Outdated outdated, Context<RedisCluster> context) {

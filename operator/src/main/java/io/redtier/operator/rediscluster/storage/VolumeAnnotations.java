@@ -161,7 +161,7 @@ public final class VolumeAnnotations {
                     .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(Map.of("metadata", change)));
         } catch (KubernetesClientException e) {
             LOG.warnf(
-                    "What the volume of %s holds was not noted: %s",
+                    "Cannot annotate the volume of %s with the state of its data: %s",
                     claim.getMetadata().getName(), e.getMessage());
         }
     }

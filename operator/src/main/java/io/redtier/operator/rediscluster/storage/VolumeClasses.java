@@ -53,10 +53,9 @@ public final class VolumeClasses {
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
                         OTHER_CLASS,
-                        "volumes that were kept are used as they are, though StorageClass " + wanted + " is asked for: "
+                        "retained volumes keep their StorageClass, although the spec requests StorageClass " + wanted + ": "
                                 + names(others)
-                                + ". Where there are replicas, replace one volume at a time, and wait for Ready before"
-                                + " the next: kubectl delete pvc --wait=false -n "
+                                + ". If there are replicas, replace one volume at a time, and wait for Ready " + "before the next: kubectl delete pvc --wait=false -n "
                                 + cluster.getMetadata().getNamespace() + " <claim>, then delete its pod"));
     }
 
@@ -75,9 +74,8 @@ public final class VolumeClasses {
                 .collect(Collectors.joining());
         return new BlockingError(
                 MISSING,
-                "no volume for " + names(empty) + ". kubectl describe pvc" + namespace + claims
-                        + " says why. Where the StorageClass is wrong, correct spec.persistence.storageClassName:"
-                        + " claims without a volume are made anew");
+                "no volume is bound to " + names(empty) + ". kubectl describe pvc" + namespace + claims
+                        + " shows why. If the StorageClass is wrong, correct " + "spec.persistence.storageClassName: unbound claims are recreated");
     }
 
     private static String names(List<PersistentVolumeClaim> claims) {

@@ -159,10 +159,9 @@ public final class VolumeExpansion {
     private static BlockingError refused(List<String> refusals, Quantity wanted) {
         return new BlockingError(
                 REFUSED,
-                "the volumes stay as they are, the API server refuses to let them grow to " + wanted + ": "
+                "the volumes are unchanged, because the API server rejected their expansion to " + wanted + ": "
                         + String.join("; ", refusals)
-                        + ". Let their StorageClass have allowVolumeExpansion: true, if its driver can do that, or create"
-                        + " another RedisCluster and move the data; all else is applied, and it is tried again by itself every "
+                        + ". Set allowVolumeExpansion: true in their StorageClass if its driver supports it, or " + "move the data to a new RedisCluster; all other changes are applied, and the operator " + "retries every "
                         + PAUSE.toMinutes() + " minutes");
     }
 
@@ -177,9 +176,8 @@ public final class VolumeExpansion {
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
                         UNDER_WAY,
-                        "the volumes are growing to " + wanted + ": " + small
-                                + ". If that lasts, see: kubectl describe pvc, and restart the pod if it says that the file system"
-                                + " waits for that"));
+                        "the volumes are being expanded to " + wanted + ": " + small
+                                + ". If this persists, run kubectl describe pvc, and restart the " + "pod if a file system resize is pending"));
     }
 
     private static Quantity capacity(PersistentVolumeClaim claim) {

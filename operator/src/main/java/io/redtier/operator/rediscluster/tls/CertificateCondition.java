@@ -37,7 +37,7 @@ public final class CertificateCondition {
             return isFalse(
                     TYPE,
                     EXPIRING,
-                    "the certificate " + (end.isBefore(now) ? "ended" : "ends") + " at " + end + "; "
+                    "the certificate " + (end.isBefore(now) ? "expired" : "expires") + " at " + end + "; "
                             + remedy(cluster.getSpec().getTls()));
         }
         if (files.awaitsTrust()) {
@@ -46,21 +46,21 @@ public final class CertificateCondition {
                     "ChangingCa",
                     "the current certificates stay in use until the new CA is trusted by "
                             + (distrusting.isEmpty()
-                                    ? "the clients, which get it with their binding"
+                                    ? "the clients, which receive it in their binding"
                                     : String.join(", ", distrusting)));
         }
         return outdated.isEmpty()
-                ? isTrue(TYPE, "Valid", "until " + end)
+                ? isTrue(TYPE, "Valid", "the certificate is valid until " + end)
                 : isFalse(
                         TYPE,
                         "Renewing",
-                        "a newer certificate is on its way to " + String.join(", ", outdated)
-                                + "; pods get it within two minutes");
+                        "a renewed certificate is being distributed to " + String.join(", ", outdated)
+                                + "; pods receive it within two minutes");
     }
 
     private static String remedy(TlsSpec tls) {
         return tls != null && tls.getSecretRef() != null
-                ? "write a new one into the Secret " + tls.getSecretRef().getName()
-                : "look at the operator's log for why it is not renewed";
+                ? "store a new certificate in the Secret " + tls.getSecretRef().getName()
+                : "check the operator's log to see why it is not renewed";
     }
 }

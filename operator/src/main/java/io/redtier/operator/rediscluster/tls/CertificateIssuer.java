@@ -97,7 +97,7 @@ final class CertificateIssuer {
                     Extension.extendedKeyUsage, false, new ExtendedKeyUsage(names.isEmpty() ? client : both));
             return sign(builder, keys, authority.privateKey());
         } catch (CertIOException | GeneralSecurityException e) {
-            throw new IllegalStateException("a certificate could not be made", e);
+            throw new IllegalStateException("cannot generate a certificate", e);
         }
     }
 
@@ -120,7 +120,7 @@ final class CertificateIssuer {
                     false,
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
         } catch (CertIOException | GeneralSecurityException e) {
-            throw new IllegalStateException("a certificate could not be made", e);
+            throw new IllegalStateException("cannot generate a certificate", e);
         }
     }
 

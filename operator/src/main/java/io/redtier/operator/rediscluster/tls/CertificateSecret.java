@@ -33,7 +33,7 @@ final class CertificateSecret {
                     + "; create it with tls.crt, tls.key and ca.crt");
         }
         if (!UseConsent.isGiven(secret) && !(requested && CertificateRequest.made(secret))) {
-            return Optional.of("the Secret " + name + " does not allow that; somebody who may change it can: "
+            return Optional.of("the Secret " + name + " has no opt-in label for this use; a user who can edit it can add the label: "
                     + UseConsent.command("secret", name, namespace));
         }
         List<String> missing = List.of("tls.crt", "tls.key", "ca.crt").stream()
@@ -49,7 +49,7 @@ final class CertificateSecret {
         return GivenCertificate.problem(given, trusted, hosts(cluster), now)
                 .or(() -> OpenSslRules.problem(given.certificate(), trusted, now)
                         .filter(problem -> !isTolerated(given, problem, before, now)))
-                .map(what -> "in the Secret " + name + " " + what);
+                .map(what -> "in the Secret " + name + ", " + what);
     }
 
     /** Versions before 0.3 checked less. A certificate that they put into use stays, and so do renewals with the same problem, with a warning in CertificatesValid. */

@@ -138,8 +138,8 @@ public class Certificates {
         } catch (KubernetesClientException e) {
             return Optional.of(
                     e.getCode() == 404
-                            ? "cert-manager is not installed here; install it, or remove certManager"
-                            : "cert-manager can't be asked for a certificate: " + e.getMessage());
+                            ? "cert-manager is not installed; install it, or remove certManager"
+                            : "cannot request a certificate from cert-manager: " + e.getMessage());
         }
     }
 

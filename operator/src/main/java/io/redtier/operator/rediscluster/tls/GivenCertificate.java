@@ -57,31 +57,29 @@ final class GivenCertificate {
             chain = all(given.certificate());
             all(authorities).forEach(authority -> anchors.add(new TrustAnchor(authority, null)));
         } catch (GeneralSecurityException e) {
-            return Optional.of("ca.crt or tls.crt holds something else than certificates in PEM");
+            return Optional.of("ca.crt or tls.crt contains data other than PEM certificates");
         }
         if (!fits(key, certificate)) {
-            return Optional.of("tls.key is not the key of tls.crt; write both from the same request");
+            return Optional.of("tls.key does not match tls.crt; use the key and the certificate from the same request");
         }
         if (!showsClients(certificate)) {
-            return Optional.of("tls.crt is for servers alone, and nodes show it to each other; issue it with the usage"
-                    + " client auth, too");
+            return Optional.of("tls.crt is valid only for servers, but Redis nodes also present " + "it as clients; add the usage client auth");
         }
         if (given.notAfter().isBefore(now)) {
-            return Optional.of("tls.crt ended at " + given.notAfter() + "; renew it");
+            return Optional.of("tls.crt expired at " + given.notAfter() + "; renew it");
         }
         if (certificate.getNotBefore().toInstant().isAfter(now)) {
-            return Optional.of("tls.crt begins at " + certificate.getNotBefore().toInstant() + " only");
+            return Optional.of("tls.crt is not valid before " + certificate.getNotBefore().toInstant());
         }
         List<String> missing =
                 hosts.stream().filter(host -> !names(given.names(), host)).toList();
         if (!missing.isEmpty()) {
-            return Optional.of("tls.crt does not name " + String.join(" and ", missing)
-                    + "; add that as subject alternative name");
+            return Optional.of("tls.crt is not valid for " + String.join(" and ", missing)
+                    + "; add the missing subject alternative names");
         }
         return isTrusted(chain, anchors, now)
                 ? Optional.empty()
-                : Optional.of("tls.crt is not signed by ca.crt; add the certificates between them to tls.crt, or write"
-                        + " the right ca.crt");
+                : Optional.of("tls.crt is not signed by ca.crt; add the intermediate " + "certificates to tls.crt, or use the correct ca.crt");
     }
 
     private static boolean showsClients(X509Certificate certificate) {

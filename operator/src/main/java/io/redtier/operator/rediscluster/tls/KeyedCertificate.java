@@ -46,7 +46,7 @@ public record KeyedCertificate(String certificate, String key) {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
         } catch (CertificateException e) {
-            throw new IllegalArgumentException("not a certificate in PEM (-----BEGIN CERTIFICATE-----)", e);
+            throw new IllegalArgumentException("not a PEM certificate (-----BEGIN CERTIFICATE-----)", e);
         }
     }
 
@@ -58,12 +58,12 @@ public record KeyedCertificate(String certificate, String key) {
                 found = parser.readObject(); // curve parameters may come first
             }
             if (found == null) {
-                throw new IllegalArgumentException("not a private key in PEM without a password");
+                throw new IllegalArgumentException("not an unencrypted PEM private key");
             }
             PrivateKeyInfo info = found instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : (PrivateKeyInfo) found;
             return new JcaPEMKeyConverter().getPrivateKey(info);
         } catch (IOException e) {
-            throw new IllegalArgumentException("not a private key in PEM", e);
+            throw new IllegalArgumentException("not a PEM private key", e);
         }
     }
 
@@ -97,7 +97,7 @@ public record KeyedCertificate(String certificate, String key) {
                 all.forEach(name -> names.add(String.valueOf(name.get(1))));
             }
         } catch (CertificateException e) {
-            throw new IllegalArgumentException("its alternative names can't be read", e);
+            throw new IllegalArgumentException("the certificate's subject alternative names cannot be read", e);
         }
         return names;
     }

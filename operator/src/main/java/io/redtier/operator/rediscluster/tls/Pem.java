@@ -30,7 +30,7 @@ final class Pem {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (CertificateException e) {
-            throw new IllegalArgumentException("not certificates in PEM", e);
+            throw new IllegalArgumentException("not a list of PEM certificates", e);
         }
     }
 

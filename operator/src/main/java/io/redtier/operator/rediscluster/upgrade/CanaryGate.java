@@ -28,7 +28,7 @@ public final class CanaryGate {
         with(UpdatePhase.TakenBack, update -> version.equals(update.getRefused()), all)
                 .ifPresent(other -> refused.put(
                         version,
-                        name(other) + " could not work with it: "
+                        name(other) + " failed with this version: "
                                 + other.getStatus().getUpdate().getFailure()));
         if (refused.containsKey(version)) {
             return Optional.of(refused.get(version));
@@ -53,7 +53,7 @@ public final class CanaryGate {
                                 .findFirst()
                                 .map(CanaryGate::name)
                                 .orElse("another RedisCluster")
-                        + " gets it first");
+                        + " is upgraded first, as the canary");
     }
 
     private static boolean isOne(RedisCluster cluster, String uid) {

@@ -97,6 +97,6 @@ final class GeneratedPasswords {
             Passwords.replace(cluster, RandomPassword.next(), context);
         }
         return Optional.of(
-                "all passwords that the operator makes are new; the previous ones work until " + now.plus(overlap));
+                "all generated passwords were rotated; the previous passwords work until " + now.plus(overlap));
     }
 }

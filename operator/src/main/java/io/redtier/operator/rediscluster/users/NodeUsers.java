@@ -118,7 +118,7 @@ public class NodeUsers {
                 memory.of(pod.uid()).put(told.name(), new Known(told, ""));
                 return true;
             } catch (JedisException e) {
-                LOG.debugf("%s at %s gets its replication user later: %s", pod.name(), pod.ip(), e.getMessage());
+                LOG.debugf("Postponed setting the replication user of %s at %s: %s", pod.name(), pod.ip(), e.getMessage());
                 return false;
             }
         });
@@ -183,7 +183,7 @@ public class NodeUsers {
     }
 
     private static Result failed(PodRef pod, Result result, JedisException e) {
-        LOG.debugf("The users of %s at %s can't be brought up to date: %s", pod.name(), pod.ip(), e.getMessage());
+        LOG.debugf("Cannot update the users of %s at %s: %s", pod.name(), pod.ip(), e.getMessage());
         return new Result(pod.name(), result.done(), result.refused(), Optional.of(String.valueOf(e.getMessage())));
     }
 

@@ -90,8 +90,7 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
         if (spec.getName().equals(Passwords.DEFAULT_USER) || spec.getName().startsWith(AclUser.PREFIX)) {
             return Optional.of(new Problem(
                     "Refused",
-                    field + ".name: \"" + spec.getName() + "\" is the name of a user that the operator keeps; write"
-                            + " another name, for example reports"));
+                    field + ".name: \"" + spec.getName() + "\" is reserved for a user that the operator manages; use another name, for example reports"));
         }
         return rules(spec).stream()
                 .filter(rule -> rule.chars().anyMatch(c -> Character.isWhitespace(c) || Character.isISOControl(c)))
@@ -102,7 +101,7 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
                                 + rule.chars()
                                         .mapToObj(c -> Character.isISOControl(c) ? "?" : Character.toString(c))
                                         .collect(Collectors.joining())
-                                + "\" holds a blank or a control character; remove it"));
+                                + "\" contains a space or a control character; remove that character"));
     }
 
     private static Optional<Problem> password(
@@ -130,8 +129,8 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
         if (!PasswordEntry.isUsable(password.get())) {
             return Optional.of(new Problem(
                     "PasswordRefused",
-                    field + ".passwordSecretRef: the password under " + key + " of the Secret " + ref.getName()
-                            + " begins or ends with a blank, or holds a control character; replace it: " + create
+                    field + ".passwordSecretRef: the password under " + key + " in the Secret " + ref.getName()
+                            + " begins or ends with a space, or contains a control character; replace it: " + create
                             + " --dry-run=client -o yaml | kubectl apply -f -"));
         }
         given.users.add(AclUser.withPassword(spec.getName(), password.get(), rules(spec)));

@@ -47,7 +47,7 @@ public final class UserReport {
                     USERS_APPLIED,
                     problems.get(0).reason(),
                     problems.stream().map(Problem::message).collect(Collectors.joining("; "))
-                            + "; until then nodes keep what they have of it, and all other users are in force");
+                            + "; until this is fixed, nodes keep the user's previous " + "definition, and all other users are applied");
         }
         if (paused) {
             return isFalse(USERS_APPLIED, "Paused", "spec.paused is set; users are not changed until it is removed");
@@ -63,7 +63,7 @@ public final class UserReport {
                     "NodesMissing",
                     pods.isEmpty()
                             ? "there are no nodes yet"
-                            : "not known to have all users, and given them as soon as they answer: "
+                            : "these pods may lack some users and will be updated as soon as they respond: "
                                     + String.join(", ", behind));
         }
         List<String> given = plan.given().users().stream().map(AclUser::name).toList();
@@ -99,8 +99,8 @@ public final class UserReport {
             }
         }
         List<String> all = new ArrayList<>();
-        defined.forEach((user, pods) -> all.add(user + " is defined on " + String.join(", ", pods)));
-        deleted.forEach((user, pods) -> all.add(user + " is deleted from " + String.join(", ", pods)));
+        defined.forEach((user, pods) -> all.add(user + " was defined on " + String.join(", ", pods)));
+        deleted.forEach((user, pods) -> all.add(user + " was deleted from " + String.join(", ", pods)));
         return all.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", all));
     }
 
@@ -116,19 +116,19 @@ public final class UserReport {
     private static String refusal(String user, String pod, String words) {
         Matcher refusal = REFUSAL.matcher(words);
         if (user.startsWith(AclUser.PREFIX)) {
-            return pod + " refuses the operator's user " + user + ": " + words
-                    + "; write a version of Redis from 7.0 on";
+            return pod + " rejects the operator's user " + user + ": " + words
+                    + "; use Redis 7.0 or later";
         }
         if (!refusal.find()) {
-            return SpecUsers.field(user) + ": " + pod + " refuses it: " + words;
+            return SpecUsers.field(user) + ": " + pod + " rejects the user: " + words;
         }
         String rule = refusal.group(1);
         String field =
                 rule.startsWith("&") ? "channels" : rule.startsWith("~") || rule.startsWith("%") ? "keys" : "commands";
-        return SpecUsers.field(user) + "." + field + ": \"" + rule + "\" is refused by " + pod + ": "
+        return SpecUsers.field(user) + "." + field + ": \"" + rule + "\" is rejected by " + pod + ": "
                 + refusal.group(2)
                 + (field.equals("commands")
-                        ? "; write a command or a category that this Redis has: kubectl exec " + pod
+                        ? "; use a command or category that this Redis supports: kubectl exec " + pod
                                 + " -- redis-cli ACL CAT lists the categories"
                         : "; correct it or remove it");
     }

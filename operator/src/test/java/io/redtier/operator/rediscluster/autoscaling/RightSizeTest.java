@@ -21,11 +21,11 @@ class RightSizeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Sentinel | 60 | 20 | the size fits
+            Sentinel | 60 | 20 | the size is appropriate
             Sentinel | 20 | 20 | maxMemory: 256Mi would have been enough
-            Sentinel | 100 | 20 | maxMemory: 1280Mi would have left room
-            Sentinel | 60 | 90 | mode Cluster, or more replicas for reads, would have spread the work
-            Cluster | 60 | 95 | shards: 5 would have spread the work
+            Sentinel | 100 | 20 | maxMemory: 1280Mi would have left enough headroom
+            Sentinel | 60 | 90 | Cluster mode, or more replicas for reads, would have spread the load
+            Cluster | 60 | 95 | shards: 5 would have spread the load
             """)
     void isSaidInTheWordsOfTheSpec(String mode, int memory, int cpu, String advice) {
         RedisCluster cluster =
@@ -33,7 +33,7 @@ class RightSizeTest {
 
         assertThat(RightSize.advice(
                         cluster, List.of(peak("2026-12-21", 10, 5), peak("2026-12-22", memory, cpu)), GIBIBYTE))
-                .startsWith("at most " + memory + " % of the memory and " + cpu + " % of a processor were used")
+                .startsWith("peak usage was " + memory + " % of the memory and " + cpu + " % of a CPU core")
                 .endsWith(advice);
     }
 

@@ -20,11 +20,11 @@ class RefusedDirectivesTest {
                 "maxmemory            | 1gb                    | use spec.memory",
                 "appendonly           | yes                    | use spec.persistence",
                 "requirepass          | x                      | use spec.auth",
-                "tls-port             | 6380                   | owned by the operator",
-                "replica-announce-ip  | 1.2.3.4                | owned by the operator",
-                "slave-priority       | 10                     | old name",
+                "tls-port             | 6380                   | the operator manages",
+                "replica-announce-ip  | 1.2.3.4                | the operator manages",
+                "slave-priority       | 10                     | deprecated name",
                 "server_cpulist       | 0-3                    |",
-                "cluster-enabled      | no                     | owned by the operator",
+                "cluster-enabled      | no                     | the operator manages",
                 "loadmodule           | /tmp/x.so              | run code",
                 "Timeout              | 300                    | lower case",
                 "timeout              | `300\nloadmodule x.so` | 300\\u000aloadmodule x.so",
@@ -37,7 +37,7 @@ class RefusedDirectivesTest {
             assertThat(refused).isEmpty();
         } else {
             assertThat(RefusedDirectives.describe(refused))
-                    .startsWith("spec.config." + name + " is refused: ")
+                    .startsWith("spec.config." + name + " is rejected: ")
                     .contains(why);
         }
     }

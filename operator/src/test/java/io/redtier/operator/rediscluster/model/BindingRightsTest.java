@@ -42,7 +42,7 @@ class BindingRightsTest {
 
         assertThat(look(DEFAULT)).isEqualTo("False BindingUnrestricted");
         assertThat(BindingRights.condition(cluster, DEFAULT).message())
-                .contains("spec.auth.bindingUser: Client")
+                .contains("spec.auth.bindingUser to Client")
                 .hasSizeLessThanOrEqualTo(200);
         assertThat(BindingRights.isClient(cluster, NO_SECRET))
                 .as("somebody has deleted the Secret")

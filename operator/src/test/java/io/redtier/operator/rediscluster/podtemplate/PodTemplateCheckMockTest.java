@@ -74,7 +74,7 @@ class PodTemplateCheckMockTest {
         apply("Secret", "token", "labels: {}");
         assertThat(told(all))
                 .contains("the ServiceAccount cloud, which does not exist in namespace shop; create it")
-                .contains("the Secret token, which does not allow that")
+                .contains("the Secret token, which has no opt-in label")
                 .contains("kubectl label serviceaccount cloud -n shop redtier.io/use=allowed")
                 .contains("kubectl label secret registry ")
                 .contains("kubectl label secret certificate ")
@@ -95,7 +95,7 @@ class PodTemplateCheckMockTest {
 
         apply("Secret", "token", "labels: {}");
         clock.advance(EVERY.plusSeconds(1));
-        assertThat(told(all)).as("taken back").contains("the Secret token, which does not allow that");
+        assertThat(told(all)).as("taken back").contains("the Secret token, which has no opt-in label");
     }
 
     @Test
@@ -130,7 +130,7 @@ class PodTemplateCheckMockTest {
                         """).create();
         assertThat(told("metadata: {labels: {team: shop}}")).isEmpty();
         clock.advance(EVERY.plusSeconds(1));
-        assertThat(told("metadata: {labels: {app: payments}}")).contains("the Service payments", "write other labels");
+        assertThat(told("metadata: {labels: {app: payments}}")).contains("the Service payments", "use other labels");
     }
 
     @Test

@@ -26,7 +26,7 @@ class PodTemplateRulesTest {
                 "{hostPID: true}|hostPID|remove it",
                 "{tolerations: []}|tolerations|spec.scheduling.tolerations",
                 "{affinity: {podAntiAffinity: {}}}|affinity.podAntiAffinity|spec.scheduling.node",
-                "{hostNetwrk: true}|hostNetwrk|no such field",
+                "{hostNetwrk: true}|hostNetwrk|unknown field",
                 "{securityContext: {runAsUser: redis}}|securityContext.runAsUser|kubectl explain pod.spec.securityContext.runAsUser",
                 "{securityContext: {runAsUser: 0}}|securityContext.runAsUser|FromCluster",
                 "{securityContext: {runAsNonRoot: false}}|securityContext.runAsNonRoot|remove it",

@@ -78,7 +78,7 @@ class PodStartFailureTest {
                 """;
         assertThat(of(crashes.formatted(1)).orElseThrow().lasting()).isFalse();
         assertThat(of(crashes.formatted(2)))
-                .hasValue(new PodStartFailure("CrashLoopBackOff", "it ended with exit code 1 (Error)", true));
+                .hasValue(new PodStartFailure("CrashLoopBackOff", "the container exited with code 1 (Error)", true));
     }
 
     @Test
@@ -96,12 +96,12 @@ class PodStartFailureTest {
                 .hasValueSatisfying(
                         failure -> assertThat(failure.message())
                                 .isEqualTo(
-                                        "it ended with exit code 1 and said: Can't open the append-only file: Permission denied"));
+                                        "the container exited with code 1 and logged: Can't open the append-only file: Permission denied"));
         assertThat(of(crash.formatted(
                         "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\\nReading the configuration file, at line 5\\n"
                                 + ">>> 'io-threads many'\\nargument couldn't be parsed into an integer\\n")))
                 .hasValueSatisfying(failure -> assertThat(failure.message())
-                        .endsWith(" and said: 'io-threads many': argument couldn't be parsed into an integer"));
+                        .endsWith(" and logged: 'io-threads many': argument couldn't be parsed into an integer"));
     }
 
     @Test

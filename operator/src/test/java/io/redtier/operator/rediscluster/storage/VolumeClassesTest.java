@@ -26,7 +26,7 @@ class VolumeClassesTest {
                 .extracting(BlockingError::message)
                 .asString()
                 .contains("data-shop-0 (StorageClass fsat)")
-                .endsWith("correct spec.persistence.storageClassName: claims without a volume are made anew");
+                .endsWith("correct spec.persistence.storageClassName: unbound claims are recreated");
 
         cluster.getSpec().getPersistence().setStorageClassName("fast");
         assertThat(trouble(claim(0, "fsat", null), claim(1, "fast", null)))
@@ -34,7 +34,7 @@ class VolumeClassesTest {
                 .get()
                 .extracting(BlockingError::message)
                 .asString()
-                .startsWith("no volume for data-shop-0 (StorageClass fsat). ");
+                .startsWith("no volume is bound to data-shop-0 (StorageClass fsat). ");
     }
 
     @Test

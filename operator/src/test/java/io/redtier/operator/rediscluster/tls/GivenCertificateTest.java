@@ -38,19 +38,18 @@ class GivenCertificateTest {
     void eachFaultIsNamedWithWhatToDo() {
         KeyedCertificate other = issue(AUTHORITY, HOST);
         assertThat(problem(new KeyedCertificate("hello", GOOD.key()), AUTHORITY, NOW))
-                .isEqualTo("tls.crt is not a certificate in PEM (-----BEGIN CERTIFICATE-----)");
+                .isEqualTo("tls.crt is not a PEM certificate (-----BEGIN CERTIFICATE-----)");
         assertThat(problem(new KeyedCertificate(GOOD.certificate(), "hello"), AUTHORITY, NOW))
-                .isEqualTo("tls.key is not a private key in PEM without a password");
+                .isEqualTo("tls.key is not an unencrypted PEM private key");
         assertThat(problem(new KeyedCertificate(GOOD.certificate(), other.key()), AUTHORITY, NOW))
-                .isEqualTo("tls.key is not the key of tls.crt; write both from the same request");
+                .isEqualTo("tls.key does not match tls.crt; use the key and the certificate from the same request");
         assertThat(problem(GOOD, AUTHORITY, NOW.plus(Duration.ofDays(91))))
-                .isEqualTo("tls.crt ended at 2027-03-21T12:00:00Z; renew it");
+                .isEqualTo("tls.crt expired at 2027-03-21T12:00:00Z; renew it");
         assertThat(problem(GOOD, AUTHORITY, NOW.minus(Duration.ofDays(1))))
-                .isEqualTo("tls.crt begins at 2026-12-21T11:55:00Z only");
+                .isEqualTo("tls.crt is not valid before 2026-12-21T11:55:00Z");
         assertThat(problem(issue(AUTHORITY, "cache.other.svc"), AUTHORITY, NOW))
-                .isEqualTo("tls.crt does not name cache.shop.svc; add that as subject alternative name");
+                .isEqualTo("tls.crt is not valid for cache.shop.svc; add the missing subject alternative names");
         assertThat(problem(GOOD, CertificateIssuer.authority("stranger", NOW), NOW))
-                .isEqualTo("tls.crt is not signed by ca.crt; add the certificates between them to tls.crt, or write"
-                        + " the right ca.crt");
+                .isEqualTo("tls.crt is not signed by ca.crt; add the intermediate certificates to tls.crt, or use the correct ca.crt");
     }
 }

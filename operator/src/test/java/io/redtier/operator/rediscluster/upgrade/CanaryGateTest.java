@@ -20,10 +20,10 @@ class CanaryGateTest {
         assertThat(firstOnes.begin(one, "7.2.11", List.of(one, two)))
                 .as("asked again")
                 .isEmpty();
-        assertThat(firstOnes.begin(two, "7.2.11", List.of(one, two))).contains("shop/one gets it first");
+        assertThat(firstOnes.begin(two, "7.2.11", List.of(one, two))).contains("shop/one is upgraded first, as the canary");
 
         assertThat(firstOnes.begin(two, "7.2.11", List.of(cluster("one", "Updating"), two)))
-                .contains("shop/one gets it first");
+                .contains("shop/one is upgraded first, as the canary");
         assertThat(firstOnes.begin(two, "7.2.11", List.of(cluster("one", "Done"), two)))
                 .isEmpty();
     }
@@ -31,7 +31,7 @@ class CanaryGateTest {
     @Test
     void nobodyGetsWhatOneCouldNotWorkWith() {
         RedisCluster two = cluster("two", "");
-        String why = "shop/one could not work with it: no such image";
+        String why = "shop/one failed with this version: no such image";
 
         assertThat(firstOnes.begin(two, "7.2.11", List.of(cluster("one", "TakenBack"), two)))
                 .contains(why);

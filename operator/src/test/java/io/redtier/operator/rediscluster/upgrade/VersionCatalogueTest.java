@@ -41,11 +41,11 @@ class VersionCatalogueTest {
     void anotherMajorVersionAndNonsenseAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new VersionCatalogue(Map.of("7.2", "8.0")).successor("7.2", "7.2"))
-                .withMessageContaining("entry 7.2: 8.0 is another major version")
-                .withMessageContaining("write it into spec.version");
+                .withMessageContaining("entry 7.2: 8.0 is a different major version")
+                .withMessageContaining("set it in spec.version");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new VersionCatalogue(Map.of("7.2", "latest")).successor("7.2.1", "7.2.1"))
                 .withMessage(
-                        "ConfigMap redtier-versions, entry 7.2: \"latest\" is no version; write one such as 7.2.11");
+                        "ConfigMap redtier-versions, entry 7.2: \"latest\" is not a valid version; use a version such as 7.2.11");
     }
 }

@@ -117,7 +117,6 @@ class SpecUsersTest {
                 .containsOnly("Refused")
                 .hasSize(4);
         assertThat(given.problems().get(3).message())
-                .isEqualTo("spec.auth.users[two-lines]: \"+get?requirepass x\" holds a blank or a control character;"
-                        + " remove it");
+                .isEqualTo("spec.auth.users[two-lines]: \"+get?requirepass x\" contains a space or a control character; remove that character");
     }
 }

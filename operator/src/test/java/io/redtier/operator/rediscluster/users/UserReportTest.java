@@ -49,8 +49,8 @@ class UserReportTest {
     void nodesThatDoNotAnswerAreNamed() {
         Result silent = new Result("shop-1", List.of(), Map.of(), Optional.of("connect timed out"));
 
-        assertThat(message(up("shop-0"), silent)).endsWith("as soon as they answer: shop-1");
-        assertThat(message(up("shop-0"))).endsWith("as soon as they answer: shop-1");
+        assertThat(message(up("shop-0"), silent)).endsWith("as soon as they respond: shop-1");
+        assertThat(message(up("shop-0"))).endsWith("as soon as they respond: shop-1");
     }
 
     @Test
@@ -61,11 +61,11 @@ class UserReportTest {
                                 "ERR Error in ACL SETUSER modifier '+gte': Unknown command or category name in ACL"),
                         up("shop-1")))
                 .startsWith(
-                        "spec.auth.users[reports].commands: \"+gte\" is refused by shop-0: Unknown command or category"
-                                + " name in ACL; write a command or a category that this Redis has")
-                .endsWith("all other users are in force");
+                        "spec.auth.users[reports].commands: \"+gte\" is rejected by shop-0: Unknown command or category"
+                                + " name in ACL; use a command or category that this Redis supports")
+                .endsWith("all other users are applied");
         assertThat(message(refuses("shop-0", "ERR Error in ACL SETUSER modifier '%Q~a': Syntax error")))
-                .startsWith("spec.auth.users[reports].keys: \"%Q~a\" is refused by shop-0: Syntax error; correct it");
+                .startsWith("spec.auth.users[reports].keys: \"%Q~a\" is rejected by shop-0: Syntax error; correct it");
     }
 
     @Test
@@ -80,7 +80,7 @@ class UserReportTest {
                 .isEqualTo(StatusCondition.isFalse(
                         "UsersApplied",
                         "SecretMissing",
-                        "create it; until then nodes keep what they have of it, and all other users are in force"));
+                        "create it; until this is fixed, nodes keep the user's previous definition, and all other users are applied"));
     }
 
     @Test
@@ -90,6 +90,6 @@ class UserReportTest {
         assertThat(UserReport.told(List.of(
                         up("shop-0", new Define(REPORTS, Why.MISSING), new Delete("old")),
                         up("shop-1", new Define(REPORTS, Why.DIFFERENT)))))
-                .contains("reports is defined on shop-0, shop-1; old is deleted from shop-0");
+                .contains("reports was defined on shop-0, shop-1; old was deleted from shop-0");
     }
 }
