@@ -84,7 +84,7 @@ public final class Sidecar implements AutoCloseable {
     /** Listens. Waits for neither the app, Redis nor a policy document. */
     public void start() {
         if (!vertx.isNativeTransportEnabled()) {
-            LOG.info("uses Java's own transport, since netty's native one can't be loaded");
+            LOG.info("using the Java NIO transport because Netty's native transport cannot be loaded");
         }
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("redtier-limits", WORKERS);
         await(vertx.deployVerticle(
@@ -105,7 +105,7 @@ public final class Sidecar implements AutoCloseable {
                 .requestHandler(new Management(redtier, meters, inFlightRequests, () -> ending, config.quietToken()))
                 .listen(config.managementPort(), config.listenHost()));
         LOG.info(
-                "listens on {}:{} in front of {}:{}; health and metrics on port {}",
+                "listening on {}:{} in front of {}:{}; health and metrics on port {}",
                 config.listenHost(),
                 port(),
                 config.appHost(),
@@ -147,7 +147,7 @@ public final class Sidecar implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new IllegalStateException("the event loops have not answered for " + START_SECONDS + " s", e);
+            throw new IllegalStateException("the event loops have not responded for " + START_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);

@@ -38,7 +38,7 @@ public final class PasswordConsent {
 
     /** What is wrong with a Secret that does not allow it, and what to do. */
     public static String objection(RedisCluster cluster, String field, SecretKeyRef ref) {
-        return field + ": the Secret " + ref.getName() + " does not allow that; somebody who may change it can: "
+        return field + ": the Secret " + ref.getName() + " lacks the opt-in label; to allow its use, run: "
                 + UseConsent.command(
                         "secret", ref.getName(), cluster.getMetadata().getNamespace());
     }
@@ -71,11 +71,11 @@ public final class PasswordConsent {
                 .distinct()
                 .collect(Collectors.joining(" "));
         return names.isEmpty()
-                ? StatusCondition.isTrue(TYPE, "Allowed", "no Secret that spec.auth names forbids its use")
+                ? StatusCondition.isTrue(TYPE, "Allowed", "no Secret referenced by spec.auth lacks the opt-in label")
                 : StatusCondition.isFalse(
                         TYPE,
                         MISSING,
-                        "spec.auth names Secrets that do not allow it; the previous ones stay in use. Allow it: "
+                        "Secrets in spec.auth lack the opt-in label; the previous Secrets stay in use. Run: "
                                 + UseConsent.command(
                                         "secret", names, cluster.getMetadata().getNamespace()));
     }

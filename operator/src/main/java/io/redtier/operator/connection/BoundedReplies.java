@@ -57,7 +57,7 @@ final class BoundedReplies extends FilterInputStream {
         int count = super.read(buffer, offset, length);
         if (level >= 0 && System.nanoTime() - begun > longest) {
             throw new IOException(
-                    "its reply takes longer than " + Duration.ofNanos(longest).toSeconds() + " s");
+                    "the Redis reply took longer than " + Duration.ofNanos(longest).toSeconds() + " s");
         }
         int at = offset;
         while (at < offset + count) {
@@ -90,7 +90,7 @@ final class BoundedReplies extends FilterInputStream {
             endLine();
         } else {
             if (++inLine > LONGEST_LINE) {
-                throw new IOException("a line of its reply is longer than " + LONGEST_LINE + " bytes");
+                throw new IOException("a line of the Redis reply is longer than " + LONGEST_LINE + " bytes");
             }
             if (sign == '-') {
                 number = -1;
@@ -118,7 +118,7 @@ final class BoundedReplies extends FilterInputStream {
                 endValue();
             }
             // Jedis would read on after what RESP3 may send unasked, for as long as it comes.
-            default -> throw new IOException("its reply is not of RESP2");
+            default -> throw new IOException("the reply is not valid RESP2");
         }
     }
 
@@ -129,7 +129,7 @@ final class BoundedReplies extends FilterInputStream {
         }
         grow(elements * BYTES_OF_ELEMENT);
         if (++level == DEEPEST) {
-            throw new IOException("its reply is nested deeper than " + DEEPEST + " levels");
+            throw new IOException("the Redis reply is nested deeper than " + DEEPEST + " levels");
         }
         awaited[level] = elements;
     }
@@ -137,7 +137,7 @@ final class BoundedReplies extends FilterInputStream {
     private void grow(long bytes) throws IOException {
         size += bytes;
         if (size > largest) {
-            throw new IOException("its reply is larger than " + largest + " bytes");
+            throw new IOException("the Redis reply is larger than " + largest + " bytes");
         }
     }
 

@@ -34,7 +34,7 @@ final class BoundedSockets extends DefaultJedisSocketFactory {
             if (MachineAddresses.contain(socket.getInetAddress())) {
                 socket.close();
                 throw new JedisConnectionException(
-                        socket.getInetAddress().getHostAddress() + " is no address of a Redis");
+                        socket.getInetAddress().getHostAddress() + " is not an allowed Redis address");
             }
             return new Bounded(socket, new BoundedReplies(socket.getInputStream(), LARGEST_REPLY, LONGEST_REPLY));
         } catch (IOException e) {

@@ -44,7 +44,7 @@ public final class FencedConnection extends Connection {
     private static void require(Fence fence, Object node) {
         if (!fence.isPassable()) {
             throw new IllegalStateException(
-                    node + " is not talked to: this operator does not hold the Lease and may change nothing");
+                    node + " was not contacted: this operator is not the leader (it does not hold the Lease) and" + " must not make changes");
         }
     }
 }

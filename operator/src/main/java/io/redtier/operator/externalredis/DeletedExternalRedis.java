@@ -67,7 +67,7 @@ final class DeletedExternalRedis extends AbstractEventSource<Void, ExternalRedis
         } catch (RuntimeException e) {
             LOG.warnf(
                     e,
-                    "The users that were made for %s may be left on its servers; their names end with %s",
+                    "The users created for %s may remain on its servers; their names end with %s",
                     external.getFullResourceName(),
                     OwnUserNames.of(external).mark());
         }

@@ -55,16 +55,15 @@ record Discovery(Servers servers) {
         if (info.isSentinel()) {
             throw new Obstacle(
                     WRONG_MODE,
-                    target.address() + " is a sentinel; write mode: Sentinel and sentinel: {primaryName: NAME}, or the"
-                            + " address of Redis");
+                    target.address() + " is a sentinel; set mode: Sentinel and sentinel: {primaryName: NAME}, or use the" + " address of Redis");
         }
         if (info.isClusterNode()) {
-            throw new Obstacle(WRONG_MODE, target.address() + " is a node of a Redis Cluster; write mode: Cluster");
+            throw new Obstacle(WRONG_MODE, target.address() + " is a node of a Redis Cluster; set mode: Cluster");
         }
         if (info.isReplica()) {
             throw new Obstacle(
                     "NoPrimary",
-                    target.address() + " is a replica and takes no writes; write the address of its primary, "
+                    target.address() + " is a replica and does not accept writes; use the address of its primary, "
                             + info.primary());
         }
         List<ExternalNodeStatus> nodes = new ArrayList<>();
@@ -80,8 +79,8 @@ record Discovery(Servers servers) {
                     WRONG_MODE,
                     target.address()
                             + (info.isSentinel()
-                                    ? " is a sentinel; write mode: Sentinel and sentinel: {primaryName: NAME}"
-                                    : " is no node of a Redis Cluster; write mode: Standalone"));
+                                    ? " is a sentinel; set mode: Sentinel and sentinel: {primaryName: NAME}"
+                                    : " is not a node of a Redis Cluster; set mode: Standalone"));
         }
         try (Jedis jedis = servers.open(target)) {
             List<ExternalNodeStatus> primaries = new ArrayList<>();
@@ -100,8 +99,8 @@ record Discovery(Servers servers) {
             if (!jedis.clusterInfo().contains("cluster_state:ok")) {
                 throw new Obstacle(
                         "ClusterDown",
-                        target.address() + " says that the Redis Cluster is down; redis-cli --cluster check "
-                                + target.address() + " says more");
+                        target.address() + " reports that the Redis Cluster is down; run redis-cli --cluster check "
+                                + target.address() + " for details");
             }
             primaries.addAll(replicas);
             return primaries;
@@ -125,8 +124,7 @@ record Discovery(Servers servers) {
             throw new Obstacle(
                     WRONG_MODE,
                     endpoint
-                            + " is no sentinel, but Redis itself; write the sentinels' addresses, usually port 26379, or"
-                            + " mode: Standalone");
+                            + " is a Redis server, not a sentinel; use the sentinels' addresses, usually port" + " 26379, or set mode: Standalone");
         }
         try (Jedis jedis = servers.open(target)) {
             List<String> address = jedis.sentinelGetMasterAddrByName(name);
@@ -136,10 +134,10 @@ record Discovery(Servers servers) {
             List<Map<String, String>> known = jedis.sentinelMasters();
             throw new Obstacle(
                     "UnknownPrimary",
-                    "spec.sentinel.primaryName: " + endpoint + " watches no primary " + name
+                    "spec.sentinel.primaryName: " + endpoint + " does not monitor a primary named " + name
                             + (known.isEmpty()
-                                    ? ", and none at all; have it watch one: SENTINEL MONITOR"
-                                    : "; write one of those that it watches: "
+                                    ? ", or any other; add one with SENTINEL MONITOR"
+                                    : "; use one of the primaries that it monitors: "
                                             + known.stream()
                                                     .map(primary -> primary.get("name"))
                                                     .sorted()
@@ -153,7 +151,7 @@ record Discovery(Servers servers) {
             if (!info.isSupported()) {
                 throw new Obstacle(
                         "VersionTooOld",
-                        target.address() + " is " + info.server()
+                        target.address() + " runs " + info.server()
                                 + "; policies need Redis 7.0 or Valkey 8.0, or later");
             }
             return info;

@@ -109,8 +109,8 @@ public record ExternalAccess(
                 String usernameKey = Optional.ofNullable(ref.getUsernameKey()).orElse("username");
                 Optional<String> password = PasswordEntry.read(secret, passwordKey);
                 if (password.isEmpty()) {
-                    problems.add(field + ".passwordKey: the Secret " + ref.getName() + " has no entry " + passwordKey
-                            + "; write one of those that it has: " + keys(secret));
+                    problems.add(field + ".passwordKey: the Secret " + ref.getName() + " has no key " + passwordKey
+                            + "; use one of its keys: " + keys(secret));
                 }
                 return password.map(found ->
                         new Login(PasswordEntry.read(secret, usernameKey).orElse(null), found));
@@ -124,8 +124,8 @@ public record ExternalAccess(
                     PasswordEntry.read(secret, entry).ifPresent(value -> certificates.put(entry, value + "\n"));
                 }
                 if (!certificates.containsKey(AUTHORITY)) {
-                    problems.add(field + ": the Secret " + ref.getName() + " has no entry " + AUTHORITY
-                            + "; add the certificate of the authority that has signed those of the servers");
+                    problems.add(field + ": the Secret " + ref.getName() + " has no key " + AUTHORITY
+                            + "; add the certificate of the CA that signed the server certificates");
                 } else if (certificates.containsKey(CERTIFICATE) != certificates.containsKey(KEY)) {
                     problems.add(field + ": the Secret " + ref.getName() + " has only one of " + CERTIFICATE + " and "
                             + KEY + "; add the other, or remove it if clients need no certificate");
@@ -137,10 +137,10 @@ public record ExternalAccess(
             Secret secret = secrets.apply(name);
             if (secret == null) {
                 problems.add(field + ": there is no Secret " + name + " in namespace " + namespace
-                        + " that allows its use; create it, and allow it: "
+                        + " with the opt-in label; create it, then label it: "
                         + UseConsent.command("secret", name, namespace));
             } else if (!UseConsent.isGiven(secret)) {
-                problems.add(field + ": the Secret " + name + " does not allow that; somebody who may change it can: "
+                problems.add(field + ": the Secret " + name + " lacks the opt-in label; to allow its use, run: "
                         + UseConsent.command("secret", name, namespace));
                 return Optional.empty();
             }

@@ -63,7 +63,7 @@ final class ExternalStatus {
                 .orElseGet(() -> isTrue(
                         READY,
                         "Reachable",
-                        status.getServer() + " answers: "
+                        status.getServer() + " is reachable: "
                                 + count(status.getNodes(), NodeRole.Primary, "primary", "primaries")
                                 + ", " + count(status.getNodes(), NodeRole.Replica, "replica", "replicas")
                                 + silent(status.getNodes())));
@@ -81,7 +81,7 @@ final class ExternalStatus {
                 .toList();
         return silent.isEmpty()
                 ? ""
-                : "; replicas that the operator can't reach, whose data apps read from the primary: "
+                : "; the operator cannot reach these replicas, so apps read from the primary instead: "
                         + String.join(", ", silent);
     }
 
@@ -91,36 +91,33 @@ final class ExternalStatus {
                 isTrue(
                         ISOLATED,
                         "OwnUsers",
-                        "each workload logs in by a user of its own, which may use the keys of its policies alone");
+                        "each workload authenticates as a dedicated user that can access only the keys of" + " its policies");
             case None ->
                 isFalse(
                         ISOLATED,
                         "NoPassword",
-                        "whoever reaches this Redis can read and change all keys; give it a password, and write"
-                                + " spec.auth.secretRef");
+                        "any client that reaches this Redis can read and change all keys; set a password on" + " the server, and set spec.auth.secretRef");
             case Shared ->
                 isFalse(
                         ISOLATED,
                         "SharedLogin",
-                        "all workloads have the login of Secret "
+                        "all workloads share the credentials in Secret "
                                 + external.getSpec().getAuth().getSecretRef().getName()
-                                + ": each can read and change all keys that it may"
+                                + ": each can read and change all keys of that user"
                                 + look.refusal()
-                                        .map(words -> ", since it may not make users there (" + words
-                                                + "). If the server has ACLs, allow it acl|list, acl|setuser and"
-                                                + " acl|deluser")
+                                        .map(words -> ", because it is not allowed to create users (" + words
+                                                + "). If the server supports ACLs, grant it acl|list," + " acl|setuser and acl|deluser")
                                         .orElse(""));
         };
     }
 
     private static StatusCondition keepsKeys(String evictionPolicy) {
         return "noeviction".equals(evictionPolicy)
-                ? isTrue(KEEPS_KEYS, "NoEviction", "nothing is evicted when its memory is full: locks are safe")
+                ? isTrue(KEEPS_KEYS, "NoEviction", "no keys are evicted when memory is full, so locks are safe")
                 : isFalse(
                         KEEPS_KEYS,
                         "MayEvict",
                         "maxmemory-policy is " + evictionPolicy
-                                + ": fit for caches; locks, queues and write-behind are refused. Set it to noeviction for"
-                                + " these");
+                                + ": suitable for caches, but locks, queues and write-behind are rejected. Set" + " it to noeviction to use them");
     }
 }

@@ -76,7 +76,7 @@ public class Observation {
             return new Look(Optional.of(e), List.of(), List.of(), Optional.empty(), refusal, changes);
         } catch (JedisException e) {
             return new Look(
-                    Optional.of(new Obstacle("Refused", "a node refuses the operator: " + e.getMessage())),
+                    Optional.of(new Obstacle("Refused", "a Redis node denies the operator access: " + e.getMessage())),
                     List.of(),
                     List.of(),
                     Optional.empty(),
@@ -93,8 +93,8 @@ public class Observation {
                 .map(
                         words -> new Obstacle(
                                 "UsersRefused",
-                                "the login may not make users for workloads (" + words
-                                        + "); allow it acl|list, acl|setuser and acl|deluser, or write auth: {ownUsers: Never}"));
+                                "the operator's Redis user is not allowed to create users for workloads (" + words
+                                        + "); grant it acl|list, acl|setuser and acl|deluser, or set auth:" + " {ownUsers: Never}"));
     }
 
     private static boolean mayMakeUsers(ExternalRedis external, ExternalAccess access) {

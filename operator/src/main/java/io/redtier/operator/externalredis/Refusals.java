@@ -22,20 +22,20 @@ final class Refusals {
         if (words.startsWith("NOAUTH")) {
             return new Obstacle(
                     "PasswordNeeded",
-                    target.address() + " asks for a password; write " + field
-                            + ": {name: SECRET}, a Secret with the entry password");
+                    target.address() + " requires a password; set " + field
+                            + ": {name: SECRET}, a Secret with the key password");
         }
         if (words.startsWith("WRONGPASS") || words.contains("invalid password")) {
             return new Obstacle(
                     "WrongPassword",
-                    target.address() + " refuses the login of " + field
-                            + "; correct username and password in its Secret");
+                    target.address() + " rejects the credentials of " + field
+                            + "; correct the username and password in that Secret");
         }
         if (words.contains("without any password configured") || words.contains("no password is set")) {
             return new Obstacle(
                     "NoPasswordNeeded", target.address() + " has no password for the default user; remove " + field);
         }
-        return new Obstacle("Refused", target.address() + " refuses the operator: " + words);
+        return new Obstacle("Refused", target.address() + " denies the operator access: " + words);
     }
 
     static Obstacle ofConnection(Target target, Throwable failure) {
@@ -49,32 +49,28 @@ final class Refusals {
                     target.address() + ": " + root(failure).getMessage()
                             + (given
                                     ? "; its certificate must name the host of the first endpoint, and be signed by ca.crt"
-                                    : "; for an authority of your own write tls: {secretRef: {name: SECRET}} with its"
-                                            + " ca.crt"));
+                                    : "; for a custom CA, set tls: {secretRef: {name: SECRET}} with its ca.crt"));
         }
         if (causes(failure).anyMatch(SSLException.class::isInstance)) {
             return new Obstacle(
                     "TlsFailed",
-                    target.address() + " breaks off the TLS handshake: "
+                    target.address() + " aborted the TLS handshake: "
                             + root(failure).getMessage()
-                            + "; if it wants a certificate of clients, add tls.crt and tls.key to the Secret of"
-                            + " spec.tls.secretRef");
+                            + "; if it requires a client certificate (mTLS), add tls.crt and tls.key to the" + " Secret of spec.tls.secretRef");
         }
         if (causes(failure).anyMatch(ConnectException.class::isInstance)) {
             return new Obstacle(
                     "Unreachable",
-                    target.address() + " refuses connections: no server listens there; correct host and port, or start"
-                            + " it");
+                    target.address() + " refuses connections: no server is listening there; correct the host and port, or start" + " the server");
         }
         if (isTimeoutOfConnecting(failure)) {
             return new Obstacle(
                     "Unreachable",
-                    target.address() + " does not answer; correct the address, or let the operator's pods through its"
-                            + " firewall or security group");
+                    target.address() + " does not respond; correct the address, or allow the operator's pods through its" + " firewall or security group");
         }
         return new Obstacle(
                 "Unreachable",
-                target.address() + " does not answer as Redis does: "
+                target.address() + " does not respond like a Redis server: "
                         + root(failure).getMessage());
     }
 
@@ -103,8 +99,8 @@ final class Refusals {
         if (MachineAddresses.contain(ip)) {
             throw new Obstacle(
                     "AddressNotAllowed",
-                    address + " leads to " + ip.getHostAddress()
-                            + ", which is no address of a Redis; write that of a server that pods can reach");
+                    address + " resolves to " + ip.getHostAddress()
+                            + ", which is not an allowed Redis address; use the address of a server that pods" + " can reach");
         }
     }
 

@@ -72,7 +72,7 @@ final class ServerUsers {
             jedis.aclSetUser(there.name(), there.definition().toArray(String[]::new));
             here.put(user.name(), new Known(user, lines(jedis).getOrDefault(user.name(), "")));
             if (line == null) {
-                done.add(user.name() + " is defined on " + node);
+                done.add(user.name() + " was defined on " + node);
             }
         }
         Set<String> needed = wanted.stream().map(AclUser::name).collect(Collectors.toSet());
@@ -80,7 +80,7 @@ final class ServerUsers {
             if (names.includes(user) && !needed.contains(user) && isGone.test(user)) {
                 jedis.aclDelUser(user);
                 here.remove(user);
-                done.add(user + " is deleted from " + node);
+                done.add(user + " was deleted from " + node);
             }
         }
         return done;

@@ -75,8 +75,7 @@ public class Servers {
             throw new Obstacle(
                     "Unreachable",
                     address
-                            + ": the name is not known in the cluster's DNS; write a name or an IP address that pods can"
-                            + " resolve");
+                            + ": the cluster's DNS cannot resolve this name; use an IP address or a name that" + " pods can resolve");
         }
     }
 
@@ -87,13 +86,12 @@ public class Servers {
         boolean encrypted = target.transport().tls().isPresent();
         if (encrypted && speaks(target, Transport.PLAIN)) {
             return new Obstacle(
-                    "NoTls", target.address() + " answers without TLS; remove spec.tls, or write the port that has it");
+                    "NoTls", target.address() + " does not use TLS; remove spec.tls, or use the server's TLS port");
         }
         if (!encrypted && speaks(target, Transport.tls("", ExternalAddresses.host(target.address()), ""))) {
             return new Obstacle(
                     "TlsNeeded",
-                    target.address() + " speaks TLS; write tls: {}, and with an authority of your own tls: {secretRef:"
-                            + " {name: SECRET}} with its ca.crt");
+                    target.address() + " requires TLS; set tls: {}, or for a custom CA tls: {secretRef: {name: SECRET}} with" + " its ca.crt");
         }
         return Refusals.ofConnection(target, failure);
     }

@@ -188,11 +188,11 @@ public class Controllers {
         threads.stop(PATIENCE);
         try {
             if (!work.awaitTermination(LAST_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("a reconciliation does not end");
+                throw new IllegalStateException("timed out waiting for a reconciliation to finish");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while reconciliations end", e);
+            throw new IllegalStateException("interrupted while waiting for reconciliations to finish", e);
         }
         forgetting.forEach(Runnable::run);
         destroyBeans();

@@ -76,7 +76,7 @@ public class KubernetesClients {
             if (!fence.isOpen()) {
                 throw new KubernetesClientException(
                         request.method() + " " + request.uri().getPath()
-                                + " is not sent: this operator does not hold the Lease and may change nothing");
+                                + " was not sent: this operator is not the leader (it does not hold the Lease)" + " and must not make changes");
             }
             fence.limit().ifPresent(limit -> builder.uri(limited(request.uri(), limit.toSeconds())));
         }

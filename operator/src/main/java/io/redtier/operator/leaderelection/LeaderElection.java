@@ -57,7 +57,7 @@ final class LeaderElection implements AutoCloseable {
     LeaderElection(KubernetesClient client, String namespace, String holder, Duration duration) {
         if (duration.compareTo(SHORTEST) < 0) {
             throw new IllegalArgumentException("redtier.lease.duration is " + duration.toMillis()
-                    + " ms, in which nobody can renew the Lease; set REDTIER_LEASE_DURATION to 15s, or to 5s at least");
+                    + " ms, which is too short to renew the Lease; set REDTIER_LEASE_DURATION to 15s, or to at" + " least 5s");
         }
         this.client = client;
         this.namespace = namespace;
@@ -110,7 +110,7 @@ final class LeaderElection implements AutoCloseable {
                 renewOrAcquire();
             } while (!closing.await((leaderTerm.isOver() ? PACE : RENEWAL).toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
-            LOG.debug("takes part no longer");
+            LOG.debug("Left the leader election");
         }
     }
 
@@ -130,12 +130,12 @@ final class LeaderElection implements AutoCloseable {
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                LOG.debugf("Lease %s has changed meanwhile", place);
+                LOG.debugf("Lease %s was modified concurrently", place);
             } else {
-                LOG.warnf("Lease %s can't be read or written, this is tried again: %s", place, e.getMessage());
+                LOG.warnf("Cannot read or write Lease %s, will retry: %s", place, e.getMessage());
             }
         } catch (RuntimeException e) {
-            LOG.warnf(e, "Lease %s can't be read or written, this is tried again", place);
+            LOG.warnf(e, "Cannot read or write Lease %s, will retry", place);
         }
     }
 
@@ -167,7 +167,7 @@ final class LeaderElection implements AutoCloseable {
     private void tell() {
         if (!lease.holder().equals(told)) {
             told = lease.holder();
-            told.ifPresent(holder -> LOG.infof("%s is the leader, by Lease %s", holder, place));
+            told.ifPresent(holder -> LOG.infof("%s is the leader (Lease %s)", holder, place));
         }
     }
 
@@ -224,7 +224,7 @@ final class LeaderElection implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                LOG.warnf("Lease %s can't be given back, others wait until it is over: %s", place, e.getMessage());
+                LOG.warnf("Cannot release Lease %s, so other operators must wait until it expires: %s", place, e.getMessage());
             }
         }
     }

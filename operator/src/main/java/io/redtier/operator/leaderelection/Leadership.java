@@ -84,7 +84,7 @@ public class Leadership {
                 }
             } while (!ending.await(PACE_MILLIS, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
-            LOG.debug("follows the Lease no longer");
+            LOG.debug("Stopped following the Lease");
         }
     }
 
@@ -92,14 +92,14 @@ public class Leadership {
         try {
             controllers.warmUp();
         } catch (RuntimeException e) {
-            LOG.warn("What could not be tried takes longer when this operator takes over", e);
+            LOG.warn("Warm-up failed, so this operator will be slower to take over as the leader", e);
         }
         prepared = true;
-        LOG.info("This operator stands by and is prepared");
+        LOG.info("This operator is on standby and ready to take over");
     }
 
     private void act(LeaderTerm now) {
-        LOG.info("This operator is the leader from now on");
+        LOG.info("This operator is now the leader");
         prepared = true;
         fence.open(now);
         try {
@@ -108,8 +108,8 @@ public class Leadership {
         } catch (RuntimeException e) {
             ServerRefusal.missingRight(e)
                     .ifPresentOrElse(
-                            right -> LOG.errorf("This operator can't do its work and lets another one try: %s", right),
-                            () -> LOG.error("This operator can't do its work and lets another one try", e));
+                            right -> LOG.errorf("This operator cannot do its work and gives up leadership so that another can" + " try: %s", right),
+                            () -> LOG.error("This operator cannot do its work and gives up leadership so that another can try", e));
             stop();
             prepared = false;
             election.resign();
@@ -119,7 +119,7 @@ public class Leadership {
     private void stepDown() {
         leaderTerm = null;
         stop();
-        LOG.warn("This operator could not renew the Lease in time, or another one has it: it stands by from now on");
+        LOG.warn("This operator lost leadership and is now on standby: it could not renew the Lease in time, or" + " another operator holds it");
     }
 
     private void stop() {
@@ -127,7 +127,7 @@ public class Leadership {
         try {
             controllers.stop();
         } catch (RuntimeException e) {
-            LOG.error("This operator can't stop working and ends, so that Kubernetes starts it again", e);
+            LOG.error("This operator cannot stop its controllers and exits so that Kubernetes restarts it", e);
             Runtime.getRuntime().halt(1);
         }
     }

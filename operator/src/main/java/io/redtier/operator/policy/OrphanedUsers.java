@@ -94,7 +94,7 @@ public class OrphanedUsers {
             watch.userSecrets().orphaned().forEach(this::tryToLook);
             watch.userSecrets().leftBindings().forEach(this::tryToTrim);
         } catch (RuntimeException e) {
-            LOG.warn("The Redis users that workloads do not need any more can't be found; this is tried again", e);
+            LOG.warn("Cannot list the Redis users that workloads no longer need; will retry", e);
         }
     }
 
@@ -102,11 +102,11 @@ public class OrphanedUsers {
         try {
             removeUnneeded(user);
         } catch (KubernetesClientException | JedisException e) {
-            LOG.debugf(e, "the user of %s on %s is checked again", user.workload(), user.cluster());
+            LOG.debugf(e, "Will check the Redis user of %s on %s again", user.workload(), user.cluster());
         } catch (RuntimeException e) {
             LOG.warnf(
                     e,
-                    "The Redis user of %s can't be taken from %s; this is tried again",
+                    "Cannot remove the Redis user of %s from %s; will retry",
                     PublishedNames.text(user.workload()),
                     user.cluster().described());
         }
@@ -118,7 +118,7 @@ public class OrphanedUsers {
         } catch (RuntimeException e) {
             LOG.warnf(
                     e,
-                    "The binding Secret of %s can't be brought up to date; this is tried again",
+                    "Cannot update the binding Secret of %s; will retry",
                     PublishedNames.text(workload));
         }
     }

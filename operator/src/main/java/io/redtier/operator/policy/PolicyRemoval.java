@@ -147,7 +147,7 @@ public class PolicyRemoval {
         } catch (RuntimeException e) {
             LOG.warnf(
                     e,
-                    "The policy document of %s may still have a policy that was deleted; this is tried again",
+                    "The policy document of %s may still contain a deleted policy; will retry",
                     PublishedNames.text(withdrawal.workload()));
         }
         if (!done) {
@@ -212,7 +212,7 @@ public class PolicyRemoval {
         } catch (KubernetesClientException e) {
             LOG.debugf(
                     e,
-                    "The finalizer of %s is looked at again",
+                    "Will check the finalizer of %s again",
                     policy.getMetadata().getName());
         }
     }

@@ -99,7 +99,7 @@ public class SidecarEvictions {
             last.values().removeIf(eviction -> eviction.time().isBefore(forgotten));
             watch.injectedPods().toEvict(settings.evictWithoutSidecar()).forEach(this::tryToEvict);
         } catch (RuntimeException e) {
-            LOG.warn("Pods without their sidecar can't be looked for; this is tried again", e);
+            LOG.warn("Cannot check for pods that are missing their sidecar; will retry", e);
         }
     }
 
@@ -108,7 +108,7 @@ public class SidecarEvictions {
             evict(workload);
         } catch (KubernetesClientException e) {
             LOG.warnf(
-                    "No pod of %s without its sidecar can be evicted: %s. This is tried again",
+                    "Cannot evict a pod of %s that is missing its sidecar: %s. Will retry",
                     PublishedNames.text(workload), e.getMessage());
         }
     }

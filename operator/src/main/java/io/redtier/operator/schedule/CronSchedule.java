@@ -46,8 +46,8 @@ public final class CronSchedule {
             zone = ZoneId.of(timeZone);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    field.substring(0, field.lastIndexOf('.')) + ".timeZone: there is no time zone " + timeZone
-                            + "; write one of the tz database, such as Asia/Seoul or UTC",
+                    field.substring(0, field.lastIndexOf('.')) + ".timeZone: unknown time zone " + timeZone
+                            + "; use a name from the tz database, such as Asia/Seoul or UTC",
                     e);
         }
         String fields = CronSyntax.normalize(cron);
@@ -61,12 +61,11 @@ public final class CronSchedule {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     field + ": " + e.getMessage()
-                            + "; write minute, hour, day of the month, month and day of the week, such as 0 3 * * *,"
-                            + " or a macro such as @daily",
+                            + "; use minute, hour, day of the month, month and day of the week, such as 0 3 *" + " * *, or a macro such as @daily",
                     e);
         }
         if (schedule.next(now).isEmpty()) {
-            throw new IllegalArgumentException(field + ": " + cron + " never comes; correct the day or the month");
+            throw new IllegalArgumentException(field + ": " + cron + " never matches a date; correct the day or the month");
         }
         return schedule;
     }

@@ -37,9 +37,7 @@ public final class ServerRefusal {
         String words = words(failure);
         return lacksRight(failure)
                 ? words
-                        + " (add this to the ClusterRole redtier-operator, or to the Role redtier-operator-resources"
-                        + " of a namespace that the chart was given; helm upgrade with the operator's chart restores"
-                        + " both)"
+                        + " (add this permission to the ClusterRole redtier-operator, or to the Role" + " redtier-operator-resources in a namespace listed in the chart; helm upgrade with" + " the operator's chart restores both)"
                 : words;
     }
 

@@ -49,11 +49,11 @@ public class AdmissionReviews {
         } catch (JsonProcessingException | RuntimeException e) {
             LOG.errorf(
                     e,
-                    "a pod in namespace %s can't be read",
+                    "Cannot parse a pod in namespace %s",
                     request.path("namespace").asText());
             response.remove("patch");
             response.remove("patchType");
-            String why = "nothing is injected, since " + e.getMessage();
+            String why = "nothing is injected, because " + e.getMessage();
             if (mayDeny) {
                 deny(response, why);
             } else {
@@ -97,6 +97,6 @@ public class AdmissionReviews {
                 .put(
                         "message",
                         why + ". The pod's label " + Injection.LABEL + ": " + Injection.REQUIRED
-                                + " keeps it from starting without the sidecar; \"true\" lets it");
+                                + " prevents it from starting without the sidecar; set the label to \"true\"" + " to allow that");
     }
 }

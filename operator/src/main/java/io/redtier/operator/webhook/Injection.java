@@ -107,13 +107,12 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
             return Optional.of(unknown(mode));
         }
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
-                ? Optional.of("a pod with hostNetwork shares its ports with its node, so nothing is injected; take"
-                        + " hostNetwork out of the pod template, or use the library")
+                ? Optional.of("a pod with hostNetwork shares its ports with its Kubernetes node, so nothing is injected;" + " remove hostNetwork from the pod template, or use the library")
                 : Optional.ofNullable(PortRedirection.of(pod).problem());
     }
 
     private static String unknown(String mode) {
-        return "label " + LABEL + " is \"" + mode + "\"; write \"true\", \"required\" or \"mount\"";
+        return "label " + LABEL + " is \"" + mode + "\"; use \"true\", \"required\" or \"mount\"";
     }
 
     private static Injection refused(Pod pod, String why) {

@@ -36,7 +36,7 @@ public class InjectionRoute {
         TrustedProxies.of(settings)
                 .mistakes()
                 .forEach(mistake -> LOG.warnf(
-                        "REDTIER_INJECTION_TRUSTED_PROXIES (injection.trustedProxies of the chart): %s. Sidecars do without it.",
+                        "REDTIER_INJECTION_TRUSTED_PROXIES (chart value injection.trustedProxies): %s." + " Sidecars ignore this entry.",
                         mistake));
         addTo(router);
     }
@@ -55,7 +55,7 @@ public class InjectionRoute {
         if (context.request().isSSL()) {
             context.next();
         } else {
-            context.response().setStatusCode(403).end("reviews are answered over TLS alone; use https");
+            context.response().setStatusCode(403).end("admission reviews require TLS; use https");
         }
     }
 

@@ -41,8 +41,7 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
         }
         String names = named.stream().map(found -> found.port().getName()).collect(Collectors.joining(", "));
         if (named.isEmpty()) {
-            return none("no container has a named port; name the one that Services target, for example"
-                    + " ports: [{name: http, containerPort: 8080}], and let their targetPort be that name");
+            return none("no container has a named port; name the port that Services target, for example ports: [{name:" + " http, containerPort: 8080}], and set their targetPort to that name");
         }
         if (wanted == null && named.size() == 1) {
             return named.get(0);
@@ -53,9 +52,9 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
                 .findFirst()
                 .orElseGet(() -> none(
                         wanted == null
-                                ? "the pod has several named ports (" + names + "); say with the annotation " + PORT
-                                        + " which one the sidecar takes over"
-                                : "annotation " + PORT + " names port \"" + wanted + "\", but the pod's are " + names));
+                                ? "the pod has several named ports (" + names + "); set the annotation " + PORT
+                                        + " to the port that the sidecar should take over"
+                                : "annotation " + PORT + " names port \"" + wanted + "\", but the pod's named ports are " + names));
     }
 
     private static PortRedirection none(String problem) {

@@ -61,8 +61,7 @@ public record SidecarBypassCheck(String reason, String message) {
                 : Optional.of(new SidecarBypassCheck(
                         NOT_INJECTED,
                         PublishedNames.text(workload) + ": " + missed + " of " + pods.size()
-                                + " pods have no sidecar, as no webhook answered (injection.enabled and"
-                                + " injection.port of the chart); kubectl rollout restart -n " + workload.namespace()
+                                + " pods have no sidecar because no webhook responded (check chart values" + " injection.enabled and injection.port); kubectl rollout restart -n " + workload.namespace()
                                 + " " + workload.kind().toLowerCase(Locale.ROOT) + "/" + workload.name()));
     }
 
@@ -94,9 +93,9 @@ public record SidecarBypassCheck(String reason, String message) {
                 TARGET_PORT_IS_NUMBER,
                 "Service " + service.getMetadata().getNamespace() + "/"
                         + service.getMetadata().getName() + ", port " + port.getPort() + ": its targetPort "
-                        + number(port) + " is a number, the app's own port, and leads past the sidecar; write "
+                        + number(port) + " is the app's own port number, so traffic bypasses the sidecar; set "
                         + (pod.port() == null
-                                ? "the name of the sidecar's port, and give it one"
+                                ? "targetPort to the name of the sidecar's port, after naming that port"
                                 : "targetPort: " + pod.port()));
     }
 }

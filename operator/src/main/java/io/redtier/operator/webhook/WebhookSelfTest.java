@@ -83,10 +83,10 @@ final class WebhookSelfTest {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause().getMessage(), e);
         } catch (TimeoutException e) {
-            throw new IOException("no answer in " + PATIENCE.toSeconds() + " s", e);
+            throw new IOException("no response within " + PATIENCE.toSeconds() + " s", e);
         }
         if (!answer.contains("\"patch\"")) {
-            throw new IOException("a pod got no sidecar: " + answer);
+            throw new IOException("the test pod got no sidecar: " + answer);
         }
     }
 }

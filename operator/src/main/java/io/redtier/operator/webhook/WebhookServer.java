@@ -66,7 +66,7 @@ public class WebhookServer {
     private Vertx vertx;
     private volatile HttpServer server;
     private volatile ServerCertificate served;
-    private volatile String problem = "it has not answered yet";
+    private volatile String problem = "the admission webhook has not responded yet";
     private volatile Instant end;
 
     public WebhookServer(
@@ -109,16 +109,16 @@ public class WebhookServer {
             if (!found.equals(served)) {
                 take(found);
                 LOG.infof(
-                        "The admission webhook answers on port %d",
+                        "The admission webhook is listening on port %d",
                         settings.port().getAsInt());
             }
             problem = "";
         } catch (IOException | RuntimeException e) {
-            String message = "the admission webhook can't serve with " + settings.certificate() + ": " + e;
+            String message = "the admission webhook cannot serve with the certificate " + settings.certificate() + ": " + e;
             if (!message.equals(problem)) {
                 LOG.errorf(
-                        "%s. This is tried again%s",
-                        message, served == null ? "" : "; until then it serves with the certificate that it had");
+                        "%s. Will retry%s",
+                        message, served == null ? "" : "; the previous certificate stays in use until then");
             }
             problem = message;
         } catch (InterruptedException e) {

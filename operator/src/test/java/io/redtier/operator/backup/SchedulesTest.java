@@ -71,9 +71,9 @@ class SchedulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0 3 31 2 *  | UTC        | spec.backup.schedule: 0 3 31 2 * never comes; correct the day or the month
+            0 3 31 2 *  | UTC        | spec.backup.schedule: 0 3 31 2 * never matches a date; correct the day or the month
             0 25 * * *  | UTC        | spec.backup.schedule:
-            0 3 * * *   | Asia/Soul  | spec.backup.timeZone: there is no time zone Asia/Soul; write one of the tz database, such as Asia/Seoul or UTC
+            0 3 * * *   | Asia/Soul  | spec.backup.timeZone: unknown time zone Asia/Soul; use a name from the tz database, such as Asia/Seoul or UTC
             """)
     void whatNeverComesIsRefused(String cron, String zone, String message) {
         assertThatIllegalArgumentException()

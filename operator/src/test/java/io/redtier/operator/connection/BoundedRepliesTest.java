@@ -62,12 +62,12 @@ class BoundedRepliesTest {
                 .hasMessageContaining("deeper than 16 levels");
         assertThatThrownBy(() -> replies("+" + "x".repeat(70_000), 100, Duration.ofMinutes(1))
                         .readAllBytes())
-                .hasMessageContaining("a line of its reply");
+                .hasMessageContaining("a line of the Redis reply");
     }
 
     @Test
     void aReplyThatComesLetterByLetterEndsInTime() {
         assertThatThrownBy(() -> replies("+PONG\r\n", 1, Duration.ZERO).readAllBytes())
-                .hasMessageContaining("takes longer");
+                .hasMessageContaining("took longer");
     }
 }

@@ -25,16 +25,14 @@ class ExternalAccessTest {
         assertThat(access.problems())
                 .singleElement()
                 .asString()
-                .isEqualTo("spec.auth.secretRef: the Secret login does not allow that; somebody who may change it can:"
-                        + " kubectl label secret login -n shop redtier.io/use=allowed");
+                .isEqualTo("spec.auth.secretRef: the Secret login lacks the opt-in label; to allow its use, run:" + " kubectl label secret login -n shop redtier.io/use=allowed");
     }
 
     @Test
     void saysWhichEntriesThereAre() {
         assertThat(access(AUTH, secret("redtier.io/use: allowed", "redis-password: c2VjcmV0"))
                         .problems())
-                .containsExactly("spec.auth.secretRef.passwordKey: the Secret login has no entry password; write one of"
-                        + " those that it has: redis-password");
+                .containsExactly("spec.auth.secretRef.passwordKey: the Secret login has no key password; use one of its" + " keys: redis-password");
         assertThat(access(
                                 "auth: {secretRef: {name: login, passwordKey: redis-password}}",
                                 secret("redtier.io/use: allowed", "redis-password: c2VjcmV0"))
@@ -50,7 +48,7 @@ class ExternalAccessTest {
                         .problems())
                 .singleElement()
                 .asString()
-                .contains("no entry ca.crt");
+                .contains("no key ca.crt");
         assertThat(access(tls, secret("redtier.io/use: allowed", "ca.crt: YQ==, tls.crt: YQ=="))
                         .problems())
                 .singleElement()
@@ -65,7 +63,7 @@ class ExternalAccessTest {
 
         assertThatThrownBy(() -> Refusals.requireForeign("redis:6379", metadata))
                 .isInstanceOf(Obstacle.class)
-                .hasMessageContaining("redis:6379 leads to 169.254.1.1");
+                .hasMessageContaining("redis:6379 resolves to 169.254.1.1");
         assertThatCode(() -> Refusals.requireForeign("redis:6379", ordinary)).doesNotThrowAnyException();
     }
 

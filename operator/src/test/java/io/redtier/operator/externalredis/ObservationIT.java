@@ -206,7 +206,7 @@ class ObservationIT {
         assertRefused(
                 external(spec, "Standalone", redis.host(), 6379, "auth: {secretRef: {name: wrong}}"),
                 "WrongPassword",
-                "correct username and password");
+                "correct the username and password");
         assertRefused(external(spec, "Standalone", redis.host(), 6379, "access: {}"), "PasswordNeeded", "spec.auth");
         assertRefused(external(spec, "Cluster", redis.host(), 6379, LOGIN), "WrongMode", "mode: Standalone");
         assertRefused(
@@ -217,7 +217,7 @@ class ObservationIT {
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        assertRefused(external(spec, "Standalone", "127.0.0.1", port, LOGIN), "Unreachable", "no server listens");
+        assertRefused(external(spec, "Standalone", "127.0.0.1", port, LOGIN), "Unreachable", "no server is listening");
         RedisProcess replica = servers.replicaOf(redis);
         assertRefused(external(spec, "Standalone", replica.host(), 6379, LOGIN), "NoPrimary", redis.host() + ":6379");
     }

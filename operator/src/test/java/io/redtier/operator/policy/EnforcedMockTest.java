@@ -77,7 +77,7 @@ class EnforcedMockTest {
 
     @Test
     void anAcceptedPolicySaysWhatItDoesNotDo() {
-        String namespace = "beware";
+        String namespace = "warning:";
         Workload workload = new Workload(namespace, "Deployment", "catalog");
         objects.shop(namespace);
         objects.limitPolicy(namespace, "per-ip", 10);
@@ -99,9 +99,9 @@ class EnforcedMockTest {
         world.event(namespace, "per-ip", "ClientsCountAsOne", "redtier.io/trusted-proxies");
 
         objects.cachePolicy(
-                namespace, "pages", "{name: redis}", "beware:", "caches: {all: {ttl: 1h, http: {paths: [/api/.*]}}}");
+                namespace, "pages", "{name: redis}", "warning:", "caches: {all: {ttl: 1h, http: {paths: [/api/.*]}}}");
         assertThat(world.condition(namespace, "pages", "PathsNeverMatch", "ForeignSyntax"))
-                .contains("write \"/api/**\"");
+                .contains("use \"/api/**\"");
         world.condition(namespace, "pages", "Accepted", "Accepted");
     }
 
@@ -144,7 +144,7 @@ class EnforcedMockTest {
         report(workload, "one", document, null);
         world.eventually("who is missing is named", () -> assertThat(
                         world.condition(namespace, "catalog", "Enforced", "NotYetLoaded"))
-                .contains("1 of 2 instances", "no word of two (ready"));
+                .contains("1 of 2 instances", "no report from two (ready"));
 
         report(workload, "two", document, null);
         assertThat(world.condition(namespace, "catalog", "Enforced", "Enforced"))

@@ -71,12 +71,12 @@ class NamespaceQuotaMockTest {
 
             world.eventually("the policy says it", () -> assertThat(
                             world.condition("talkative", "catalog", "Accepted", "Accepted"))
-                    .contains("beware: what its instances report on RedisCluster talkative/redis is not read"));
+                    .contains("warning: the workload's instance reports on RedisCluster talkative/redis are ignored"));
 
             redis.del(KeySchema.reportsKey(new Workload("talkative", "Deployment", "catalog")));
             world.eventually("and rests when that is over", () -> assertThat(
                             world.condition("talkative", "catalog", "Accepted", "Accepted"))
-                    .doesNotContain("beware"));
+                    .doesNotContain("warning:"));
         }
     }
 }

@@ -69,7 +69,7 @@ class NotInterceptedMockTest {
         service("8080");
 
         assertThat(world.condition(RateLimitPolicy.class, NAMESPACE, "per-ip", "NotIntercepted", "TargetPortIsNumber"))
-                .contains("Service bypass/front, port 80", "write targetPort: http");
+                .contains("Service bypass/front, port 80", "set targetPort: http");
         world.event(NAMESPACE, "per-ip", "NotIntercepted", "Service bypass/front, port 80");
         world.eventually("Prometheus can see it", () -> assertThat(problems()).hasSize(1));
 

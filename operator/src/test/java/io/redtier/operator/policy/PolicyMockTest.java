@@ -232,7 +232,7 @@ class PolicyMockTest {
                     .isEmpty();
             assertThat(world.configMap("hang")).isNull();
         });
-        world.event("hang", "catalog", "RedisKeyLeft", "the key redtier:policies:{hang/deployment/catalog} is left on");
+        world.event("hang", "catalog", "RedisKeyLeft", "the key redtier:policies:{hang/deployment/catalog} remains on");
     }
 
     @Test

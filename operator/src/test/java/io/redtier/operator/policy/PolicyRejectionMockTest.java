@@ -40,7 +40,7 @@ class PolicyRejectionMockTest {
         assertThat(world.condition("wrong", "catalog", "Accepted", "ClusterNotFound"))
                 .contains("spec.clusterRef: RedisCluster wrong/nowhere does not exist; create it");
         assertThat(world.condition("wrong", "catalog", "Enforced", "NotAccepted"))
-                .startsWith("an earlier version of this policy is in force for Deployment wrong/catalog");
+                .startsWith("an earlier version of this policy is in effect for Deployment wrong/catalog");
         world.event("wrong", "catalog", "PolicyRejected", "(ClusterNotFound)");
         assertThat(world.published("wrong", good.generation())).isEqualTo(good);
 
@@ -64,7 +64,7 @@ class PolicyRejectionMockTest {
         objects.cachePolicy("taken", "catalog", REDIS, "taken:", PRODUCTS);
 
         assertThat(world.condition("taken", "catalog", "Enforced", "PublishRefused"))
-                .contains("ConfigMap deployment-catalog-redtier is somebody else's", "delete or rename it");
+                .contains("ConfigMap deployment-catalog-redtier is not managed by Redtier", "delete or rename it");
         assertThat(world.client().resource(theirs).get().getData()).containsOnlyKeys("notes");
 
         world.client().resource(theirs).delete();
@@ -79,7 +79,7 @@ class PolicyRejectionMockTest {
         objects.cachePolicy("prefix", "b-younger", REDIS, "prefix:x:", "caches: {prices: {ttl: 1h}}");
 
         assertThat(world.condition("prefix", "b-younger", "Accepted", "Conflicted"))
-                .contains("\"prefix:x:\" overlaps \"prefix:\" of CachePolicy prefix/a-older, which has it in force");
+                .contains("\"prefix:x:\" overlaps \"prefix:\" of CachePolicy prefix/a-older, which is already" + " using it");
         world.event("prefix", "b-younger", "PolicyConflict", "a-older");
 
         world.client()
@@ -109,7 +109,7 @@ class PolicyRejectionMockTest {
         objects.cachePolicy("a-taker", "catalog", shared, "held:", PRODUCTS);
 
         assertThat(world.condition("a-taker", "catalog", "Accepted", "Conflicted"))
-                .contains("\"held:\" overlaps one of another namespace on RedisCluster held/redis")
+                .contains("\"held:\" overlaps a prefix of another namespace on RedisCluster held/redis")
                 .doesNotContain("held/catalog");
         assertThat(world.published("a-taker")).isEqualTo(before);
         world.condition("held", "catalog", "Accepted", "Accepted");
@@ -192,7 +192,7 @@ class PolicyRejectionMockTest {
                 .startsWith("spec.locks.payment: RedisCluster evict/redis has memory policy allkeys-lru");
         world.event("evict", "pay", "PolicyRejected", "(UnsafeEviction)");
         assertThat(world.condition(RateLimitPolicy.class, "evict", "per-ip", "Accepted", "Accepted"))
-                .contains("; beware: spec.limits.per-ip: RedisCluster evict/redis");
+                .contains("; warning: spec.limits.per-ip: RedisCluster evict/redis");
         world.event("evict", "per-ip", "UnsafeEviction", "allkeys-lru");
 
         world.edit(
@@ -231,7 +231,7 @@ class PolicyRejectionMockTest {
         objects.cachePolicy("secret", "catalog", REDIS, "secret:", PRODUCTS);
 
         assertThat(world.condition("secret", "catalog", "Enforced", "ClusterNotReady"))
-                .contains("the Secret secret/redis-auth has no entry password");
+                .contains("the password Secret secret/redis-auth has no key password");
         world.event("secret", "catalog", "ClusterNotReady", "secret/redis-auth");
         assertThat(world.document("secret").caches()).containsOnlyKeys("products");
         assertThat(world.inRedis("secret")).isNull();
@@ -250,7 +250,7 @@ class PolicyRejectionMockTest {
         objects.cachePolicy("guest", "catalog", "{name: shared, namespace: owner}", "guest:", PRODUCTS);
 
         assertThat(world.condition("guest", "catalog", "Accepted", "NotAllowed"))
-                .contains("no RedisCluster owner/shared admits policies of namespace guest");
+                .contains("no RedisCluster owner/shared allows policies from namespace guest");
         label("green");
         world.condition("guest", "catalog", "Accepted", "Accepted");
         world.published("guest");

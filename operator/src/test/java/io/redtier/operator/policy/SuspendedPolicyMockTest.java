@@ -29,9 +29,9 @@ class SuspendedPolicyMockTest {
         suspend(true);
         awaitMode(Mode.Shadow);
         assertThat(world.condition(RateLimitPolicy.class, NAMESPACE, "per-ip", "Suspended", "SpecSuspend"))
-                .endsWith("Write suspend: false to have them back")
+                .endsWith("Set suspend: false to enforce them again")
                 .hasSizeLessThanOrEqualTo(200);
-        world.event(NAMESPACE, "per-ip", "Suspended", "let all requests through");
+        world.event(NAMESPACE, "per-ip", "Suspended", "allow all requests");
 
         suspend(false);
         awaitMode(Mode.Enforce);

@@ -164,7 +164,7 @@ class InjectionTest {
                                 .contains(
                                         "annotation redtier.io/trusted-proxies: \"10.0.0.0/33\" is no network; write"),
                         second -> assertThat(second)
-                                .contains("annotation redtier.io/app-protocol: \"http2\" is no protocol; write Http1"));
+                                .contains("annotation redtier.io/app-protocol: \"http2\" is not a supported protocol; use Http1"));
         assertThat(environment(injection.pod().getSpec().getInitContainers().get(0)))
                 .containsEntry("REDTIER_TRUSTED_PROXIES", "10.0.0.0/8")
                 .doesNotContainKey("REDTIER_APP_PROTOCOL");
@@ -216,7 +216,7 @@ class InjectionTest {
     @Test
     void leavesThePodAsItIsAndSaysWhatToDoInstead() {
         assertRefused(
-                inject("yes", "", "containers: [{name: a}]"), "is \"yes\"; write \"true\", \"required\" or \"mount\"");
+                inject("yes", "", "containers: [{name: a}]"), "is \"yes\"; use \"true\", \"required\" or \"mount\"");
         assertRefused(
                 inject("true", "", "containers: [{name: a, ports: [{containerPort: 80}]}]"),
                 "no container has a named port");
@@ -225,13 +225,13 @@ class InjectionTest {
                         "true",
                         "",
                         "containers: [{name: a, ports: [{name: web, containerPort: 80}, {name: api, containerPort: 81}]}]"),
-                "several named ports (web, api); say with the annotation redtier.io/port");
+                "several named ports (web, api); set the annotation redtier.io/port");
         assertRefused(
                 inject(
                         "true",
                         "annotations: {redtier.io/port: wep}",
                         "containers: [{name: a, ports: [{name: web, containerPort: 80}]}]"),
-                "names port \"wep\", but the pod's are web");
+                "names port \"wep\", but the pod's named ports are web");
         assertRefused(
                 inject(
                         "true",

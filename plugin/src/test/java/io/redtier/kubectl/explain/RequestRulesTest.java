@@ -42,7 +42,7 @@ class RequestRulesTest {
     void whatSidecarsRefuseIsRefused() {
         assertThatThrownBy(() -> rules(HttpMethod.GET, "/api/..;/admin"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("a segment of dots");
+                .hasMessageContaining("a dot segment");
     }
 
     private String effect(HttpMethod method, String target) {

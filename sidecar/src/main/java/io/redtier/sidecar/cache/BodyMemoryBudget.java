@@ -12,7 +12,7 @@ public final class BodyMemoryBudget {
         private static final long serialVersionUID = 1L;
 
         FullException(long bytes) {
-            super("no room for " + bytes + " bytes");
+            super("not enough buffer memory for " + bytes + " bytes");
         }
     }
 

@@ -53,7 +53,7 @@ interface CacheInterceptor extends ProxyInterceptor {
         try {
             return onResponse(context);
         } catch (RuntimeException e) {
-            LOG.error("the response to a request cannot be sent, since the cache failed", e);
+            LOG.error("cannot send a response because the cache failed", e);
             return Future.failedFuture(e);
         }
     }

@@ -84,7 +84,7 @@ record CacheResponder(
                         "not-cached",
                         "Not cached",
                         504,
-                        "the request says only-if-cached, and no response is stored that may be used"));
+                        "the request has only-if-cached, and no usable response is stored"));
     }
 
     /** The cache has failed: what is done then, its policy says. */
@@ -97,7 +97,7 @@ record CacheResponder(
             return;
         }
         if (!(failure instanceof RedisUnavailableException)) {
-            LOG.error("a request bypasses the cache, which failed", failure);
+            LOG.error("a request bypasses the cache because the cache failed", failure);
         } else if (cacheRule.failsWithoutRedis()) {
             refuse.accept(
                     request,
@@ -106,7 +106,7 @@ record CacheResponder(
                             "Cache unavailable",
                             503,
                             "the cache \"" + cacheRule.name()
-                                    + "\" cannot be reached, and its policy says that requests fail then"));
+                                    + "\" is unreachable, and its policy is configured to fail requests in" + " that case"));
             return;
         }
         bypass(request, cacheRule, "bypass; detail=redis-unavailable");

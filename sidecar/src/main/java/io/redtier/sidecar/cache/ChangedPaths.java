@@ -34,7 +34,7 @@ final class ChangedPaths {
                         paths.add(Requests.path(named.getRawPath()));
                     }
                 } catch (IllegalArgumentException e) {
-                    LOG.debug("{} names nothing that a client could ask for", name, e);
+                    LOG.debug("ignoring {}: it is not a path that a client could request", name, e);
                 }
             }
         }

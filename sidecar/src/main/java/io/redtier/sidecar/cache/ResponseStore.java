@@ -147,7 +147,7 @@ public final class ResponseStore {
         try {
             return new BatchLookup(pathVersions, this::expected).find(cacheRequests);
         } catch (RuntimeException e) {
-            LOG.debug("responses are looked up one by one", e);
+            LOG.debug("falling back to looking up responses individually", e);
             return Collections.nCopies(cacheRequests.size(), null);
         }
     }

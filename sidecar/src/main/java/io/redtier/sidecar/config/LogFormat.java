@@ -59,7 +59,7 @@ public enum LogFormat {
                 handler.setFormatter(new JsonLogFormatter());
             }
             Thread.setDefaultUncaughtExceptionHandler((thread, e) ->
-                    LoggerFactory.getLogger(LogFormat.class).error("thread {} has failed", thread.getName(), e));
+                    LoggerFactory.getLogger(LogFormat.class).error("uncaught exception in thread {}", thread.getName(), e));
         }
     }
 

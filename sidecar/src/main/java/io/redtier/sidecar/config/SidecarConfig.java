@@ -78,7 +78,7 @@ public record SidecarConfig(
                 && config.listenPort() == config.appPort()
                 && (config.listenHost().equals("0.0.0.0") || config.listenHost().equals(config.appHost()))) {
             problems.add("REDTIER_APP_PORT is " + config.appPort()
-                    + ", the port that the sidecar itself listens on; let the app listen on another one");
+                    + ", the port that the sidecar itself listens on; configure the app to listen on another" + " port");
         }
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(problems);
@@ -120,7 +120,7 @@ public record SidecarConfig(
             } catch (NumberFormatException e) {
                 // Told below.
             }
-            problems.add(name + (value.isEmpty() ? " is not set" : " is \"" + value + "\"") + "; write a port, "
+            problems.add(name + (value.isEmpty() ? " is not set" : " is \"" + value + "\"") + "; use a port from "
                     + lowest + " to 65535");
             return 0;
         }
@@ -132,7 +132,7 @@ public record SidecarConfig(
                     return protocol;
                 }
             }
-            problems.add(name + " is \"" + value + "\"; write Http1 or H2c");
+            problems.add(name + " is \"" + value + "\"; use Http1 or H2c");
             return AppProtocol.Http1;
         }
 
@@ -140,7 +140,7 @@ public record SidecarConfig(
         void logFormat(String name) {
             String value = text(name, LogFormat.Text.name());
             if (Stream.of(LogFormat.values()).map(LogFormat::name).noneMatch(value::equals)) {
-                problems.add(name + " is \"" + value + "\"; write Text or Json");
+                problems.add(name + " is \"" + value + "\"; use Text or Json");
             }
         }
 

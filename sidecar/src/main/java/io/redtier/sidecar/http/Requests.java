@@ -38,7 +38,7 @@ public final class Requests {
         MultiMap headers = request.headers();
         if (request.version() == HttpVersion.HTTP_1_1
                 && headers.getAll(HttpHeaders.HOST).size() != 1) {
-            throw new IllegalArgumentException("a request of HTTP/1.1 has one header Host; send it once");
+            throw new IllegalArgumentException("an HTTP/1.1 request must have exactly one Host header; send it once");
         }
         if (request.version() == HttpVersion.HTTP_2) {
             // Checks them as the client does that asks the app, and that has taken a connection by then. Those of
@@ -77,7 +77,7 @@ public final class Requests {
 
     private static void checkTarget(String target) {
         if (target.indexOf('#') >= 0) {
-            throw new IllegalArgumentException("no request has a '#'; write '%23'");
+            throw new IllegalArgumentException("the request target must not contain '#'; use '%23'");
         }
     }
 
@@ -108,8 +108,7 @@ public final class Requests {
         }
         if (DOUBTFUL_DOTS.matcher(raw).find()) {
             throw new IllegalArgumentException(
-                    "a segment of dots has no parameters and no encoded slash beside it; leave out"
-                            + " the ';', and write '/' for '%2F'");
+                    "a dot segment must not have parameters or an adjacent encoded slash; remove the ';'," + " and use '/' instead of '%2F'");
         }
         // Whoever reads the whole path later must be able to.
         path(raw);

@@ -59,7 +59,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             HttpServerRequest clientRequest = context.request().proxiedRequest();
             if (clientRequest.response().closed()) {
                 release(request);
-                return Future.failedFuture(new HttpClosedException("the client has left"));
+                return Future.failedFuture(new HttpClosedException("the client disconnected"));
             }
             AppCodec codec = AppCodec.of(request.connection());
             if (!isUsable(request, codec, clientRequest)) {

@@ -35,7 +35,7 @@ public final class ClientAddress {
     String of(String peer, List<String> forwarded) {
         if (!peer.equals(last.sent)) {
             InetAddress address =
-                    Network.address(peer).orElseThrow(() -> new IllegalStateException("no address: " + peer));
+                    Network.address(peer).orElseThrow(() -> new IllegalStateException("not an IP address: " + peer));
             last = new Peer(
                     peer,
                     address,

@@ -74,7 +74,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             // What can't be read here is nothing to ask the app about.
             corsHeaders.answer(
                     request,
-                    new Problem("bad-request", "Bad request", 400, "it can't be read: " + e.getMessage()),
+                    new Problem("bad-request", "Bad request", 400, "the request is malformed: " + e.getMessage()),
                     false);
             return;
         }
@@ -127,7 +127,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
                 prepared[indices[i]] = found.get(i);
             }
         } catch (RuntimeException e) {
-            LOG.error("requests are forwarded unprepared", e);
+            LOG.error("preparing a batch of requests failed; forwarding them without preparation", e);
         }
     }
 

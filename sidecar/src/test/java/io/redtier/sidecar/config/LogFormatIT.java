@@ -64,10 +64,10 @@ class LogFormatIT {
     void mistakesOfTheEnvironmentAreToldInEitherFormat() throws IOException {
         assertThat(output(Main.class, JSON)).singleElement().satisfies(line -> assertThat(
                         new ObjectMapper().readTree(line).path("message").asText())
-                .isEqualTo("REDTIER_APP_PORT is not set; write a port, 1 to 65535"));
+                .isEqualTo("REDTIER_APP_PORT is not set; use a port from 1 to 65535"));
         assertThat(output(Main.class, Map.of("REDTIER_LOG_FORMAT", "json", "REDTIER_APP_PORT", "8081")))
                 .containsExactly(
-                        "[main] ERROR io.redtier.sidecar.Main - REDTIER_LOG_FORMAT is \"json\"; write Text or Json");
+                        "[main] ERROR io.redtier.sidecar.Main - REDTIER_LOG_FORMAT is \"json\"; use Text or Json");
     }
 
     private static List<String> output(Class<?> program, Map<String, String> environment) throws IOException {

@@ -44,11 +44,11 @@ class SidecarConfigTest {
                         "REDTIER_DRAIN", "soon")))
                 .satisfiesExactly(
                         problem -> assertThat(problem)
-                                .isEqualTo("REDTIER_LISTEN_PORT is \"http\"; write a port, 0 to 65535"),
+                                .isEqualTo("REDTIER_LISTEN_PORT is \"http\"; use a port from 0 to 65535"),
                         problem ->
-                                assertThat(problem).isEqualTo("REDTIER_APP_PORT is not set; write a port, 1 to 65535"),
+                                assertThat(problem).isEqualTo("REDTIER_APP_PORT is not set; use a port from 1 to 65535"),
                         problem ->
-                                assertThat(problem).isEqualTo("REDTIER_APP_PROTOCOL is \"http2\"; write Http1 or H2c"),
+                                assertThat(problem).isEqualTo("REDTIER_APP_PROTOCOL is \"http2\"; use Http1 or H2c"),
                         problem -> assertThat(problem)
                                 .startsWith("REDTIER_TRUSTED_PROXIES: \"10.0.0.0/33\" is no network"),
                         problem -> assertThat(problem).startsWith("REDTIER_DRAIN: "));

@@ -65,11 +65,11 @@ final class ReportQuota {
     synchronized List<String> warnings(Workload workload) {
         return ofNamespace(workload).entrySet().stream()
                 .filter(entry -> entry.getKey().workload().equals(workload) && entry.getValue() == UNREAD)
-                .map(entry -> "what its instances report on "
+                .map(entry -> "the workload's instance reports on "
                         + entry.getKey().cluster().described()
-                        + " is not read, for it is larger than 8 MiB or than what is left of the " + most
-                        + " bytes for namespace " + workload.namespace()
-                        + "; run fewer instances, or have the operator's REDTIER_POLICY_NAMESPACE_REPORTS raised")
+                        + " are ignored because they exceed 8 MiB or the remainder of the " + most
+                        + "-byte quota of namespace " + workload.namespace()
+                        + "; run fewer instances, or raise the operator's REDTIER_POLICY_NAMESPACE_REPORTS")
                 .sorted()
                 .toList();
     }

@@ -166,7 +166,7 @@ public record ClusterConnection(
     private static String notReady(List<Condition> conditions) {
         Optional<Condition> ready = Conditions.find(conditions, "Ready");
         if (ready.isEmpty()) {
-            return "it has no condition Ready yet";
+            return "it has no Ready condition yet";
         }
         return "True".equals(ready.get().getStatus())
                 ? null

@@ -74,7 +74,7 @@ public class CachePurge {
         }
         Map<String, CacheEntry> caches = inForce(policy, targets);
         if (caches.isEmpty()) {
-            return trouble(last, "NotAccepted", "no cache of this policy is in force; the condition Accepted says why");
+            return trouble(last, "NotAccepted", "no cache of this policy is in effect; see the Accepted condition");
         }
         Optional<Set<String>> named = request.of(caches.keySet());
         if (named.isEmpty()) {
@@ -83,7 +83,7 @@ public class CachePurge {
                     last,
                     "UnknownCache",
                     "the annotation " + EmptyRequest.ANNOTATION
-                            + " names no cache of this policy. Write a time for all," + " or for one: "
+                            + " names no cache of this policy. Set it to a timestamp to purge all caches, or" + " purge one with: "
                             + EmptyRequest.ANNOTATION + "=" + first + "/$(date +%s)");
         }
         caches.keySet().retainAll(named.get());
@@ -95,7 +95,7 @@ public class CachePurge {
                     problems.entrySet().stream()
                                     .map(problem -> problem.getKey() + ": " + problem.getValue())
                                     .collect(Collectors.joining("; "))
-                            + ". It is tried again by itself");
+                            + ". The operator retries automatically");
             return new Outcome(last, false, failed.trouble(), Optional.of(RETRY));
         }
         EmptiedStatus emptied = new EmptiedStatus();

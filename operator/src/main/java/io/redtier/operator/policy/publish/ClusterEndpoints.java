@@ -103,10 +103,9 @@ public final class ClusterEndpoints {
                 known.problems()
                         .put(
                                 connection.id(),
-                                "the Secret " + connection.id().namespace() + "/" + connection.passwordSecret()
-                                        + " has no entry " + connection.passwordKey()
-                                        + " with its password, or does not allow its use; create it, or correct"
-                                        + " spec.auth of the RedisCluster, whose conditions say more");
+                                "the password Secret " + connection.id().namespace() + "/" + connection.passwordSecret()
+                                        + " has no key " + connection.passwordKey()
+                                        + " or lacks the opt-in label; create it, or correct spec.auth of the" + " RedisCluster, whose conditions have details");
                 return;
             }
         }
@@ -117,7 +116,7 @@ public final class ClusterEndpoints {
         }
         boolean tls = ClusterFacts.speaksTls(cluster);
         if (tls && certificates.isEmpty()) {
-            known.problems().put(connection.id(), "its certificates are not there yet");
+            known.problems().put(connection.id(), "its TLS certificates are not available yet");
         } else if (connection.primaries().isEmpty()) {
             known.problems()
                     .put(connection.id(), connection.notReady() == null ? "it has no primary" : connection.notReady());

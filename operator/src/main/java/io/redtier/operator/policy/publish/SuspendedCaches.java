@@ -72,7 +72,7 @@ public class SuspendedCaches {
                 ? Optional.of(StatusCondition.isFalse(
                         PolicyWarnings.SUSPENDED,
                         RESUMING,
-                        "the caches start empty, and are emptied once more when all instances use them"))
+                        "the caches start empty and are purged again once all instances use them"))
                 : Optional.empty();
     }
 

@@ -66,7 +66,7 @@ public final class RedisDocumentSync {
                     || !last.at().plus(verifyEvery).isAfter(clock.instant());
             if (due) {
                 verified.remove(cluster);
-                attempt(cluster, endpoint.host(), "does not take the document", problems, () -> {
+                attempt(cluster, endpoint.host(), "did not accept the policy document", problems, () -> {
                     String json = redis.read(endpoint, key).orElse("");
                     verified.put(cluster, new Verified(endpoint.host(), json, clock.instant()));
                     published(json).ifPresent(published -> found.put(cluster, published));
@@ -106,7 +106,7 @@ public final class RedisDocumentSync {
             Map<String, AclUser> told,
             Map<ClusterId, String> problems) {
         if (!user.equals(told.get(host))) {
-            attempt(cluster, host, "does not take the workload's user", problems, () -> {
+            attempt(cluster, host, "did not accept the workload's user", problems, () -> {
                 redis.define(endpoint, host, user);
                 told.put(host, user);
             });
@@ -143,7 +143,7 @@ public final class RedisDocumentSync {
         endpoints.forEach((cluster, endpoint) -> {
             Verified last = verified.get(cluster);
             if (!problems.containsKey(cluster) && (last == null || !last.json().equals(json))) {
-                boolean written = attempt(cluster, endpoint.host(), "does not take the document", problems, () -> {
+                boolean written = attempt(cluster, endpoint.host(), "did not accept the policy document", problems, () -> {
                     write.accept(endpoint);
                     verified.put(cluster, new Verified(endpoint.host(), json, clock.instant()));
                 });
@@ -165,7 +165,7 @@ public final class RedisDocumentSync {
         return attempt(
                 cluster,
                 endpoint.host(),
-                "does not let go of the document",
+                "did not delete the policy document",
                 problems,
                 () -> redis.remove(endpoint, key));
     }
@@ -192,7 +192,7 @@ public final class RedisDocumentSync {
             backoff.succeeded(cluster, host);
             return true;
         } catch (JedisException e) {
-            String why = "its node " + host + " " + otherwise + ": " + e.getMessage();
+            String why = "Redis node " + host + " " + otherwise + ": " + e.getMessage();
             problems.put(cluster, why);
             backoff.failed(cluster, host, why);
             return false;

@@ -97,7 +97,7 @@ public class RedisDocuments {
         long most = Math.min(room, MOST_OF_A_HASH);
         Object answer = at(endpoint, redis -> redis.eval(READ_HASH, List.of(key), List.of(Long.toString(most))));
         if (!(answer instanceof List<?> parts)) {
-            LOG.warnf("%s on %s is ignored: it is larger than %d bytes, or no hash", key, endpoint.host(), most);
+            LOG.warnf("Ignoring %s on %s: it is larger than %d bytes or is not a hash", key, endpoint.host(), most);
             return Optional.empty();
         }
         Map<String, String> fields = new HashMap<>();
@@ -176,7 +176,7 @@ public class RedisDocuments {
                 if (!endpoint.hasNode(endpoint.external() ? node.toString() : node.getHost())) {
                     // It may name anybody, who would be shown the password.
                     throw new JedisDataException(
-                            endpoint.host() + " leaves " + node + " to answer, which is no node of this "
+                            endpoint.host() + " redirects to " + node + ", which is not a node of this "
                                     + (endpoint.external() ? "ExternalRedis" : "RedisCluster"));
                 }
             }

@@ -76,8 +76,8 @@ public final class DocumentCompiler {
         return older.firstIn(policy.part())
                 .map(claim -> Acceptance.rejected(
                         Reason.CONFLICTED,
-                        claim.field() + ": the older " + claim.owner() + " has this name for "
-                                + PublishedNames.text(inputs.workload()) + ", too; rename one of the two"))
+                        claim.field() + ": the older " + claim.owner() + " already uses this name for "
+                                + PublishedNames.text(inputs.workload()) + "; rename one of the two"))
                 .orElse(admission);
     }
 
@@ -118,9 +118,9 @@ public final class DocumentCompiler {
                     policy.id(),
                     Acceptance.rejected(
                             Reason.INVALID,
-                            "spec: with this policy the document of " + PublishedNames.text(inputs.workload())
-                                    + " would have about " + (size + own) + " bytes; at most " + LARGEST_DOCUMENT
-                                    + " fit, so split or drop entries"));
+                            "spec: with this policy, the policy document of " + PublishedNames.text(inputs.workload())
+                                    + " would have about " + (size + own) + " bytes; the limit is " + LARGEST_DOCUMENT
+                                    + ", so split or remove entries"));
         }
         return all;
     }

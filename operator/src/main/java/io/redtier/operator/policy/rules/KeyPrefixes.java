@@ -23,13 +23,13 @@ final class KeyPrefixes {
     static Optional<String> check(String prefix) {
         if (!ALLOWED.matcher(prefix).matches()) {
             return Optional.of('"' + prefix
-                    + "\" is empty or holds a blank or one of { } * ? [ ] \\; write a prefix such as \"catalog:\"");
+                    + "\" is empty or contains whitespace or one of { } * ? [ ] \\; use a prefix such as" + " \"catalog:\"");
         }
         return RESERVED.stream()
                 .filter(reserved -> overlap(prefix, reserved))
                 .findFirst()
                 .map(reserved -> '"' + prefix + "\" overlaps \"" + reserved
-                        + "\", which Redtier itself uses; write another prefix such as \"catalog:\"");
+                        + "\", which is reserved for Redtier; use another prefix such as \"catalog:\"");
     }
 
     /** Whether keys under one prefix may be keys under the other. */

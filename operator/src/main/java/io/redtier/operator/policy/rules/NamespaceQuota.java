@@ -134,8 +134,8 @@ public final class NamespaceQuota {
         return Optional.of("namespace " + id.namespace() + " has "
                 + (tooMany
                         ? "more than " + mostPolicies + " policies"
-                        : "policies of more than " + mostBytes + " bytes")
-                + ", and the newest are not accepted; delete some, or have the operator's "
-                + (tooMany ? "REDTIER_POLICY_NAMESPACE_POLICIES" : "REDTIER_POLICY_NAMESPACE_BYTES") + " raised");
+                        : "policies that total more than " + mostBytes + " bytes")
+                + ", so the newest are rejected; delete some, or raise the operator's "
+                + (tooMany ? "REDTIER_POLICY_NAMESPACE_POLICIES" : "REDTIER_POLICY_NAMESPACE_BYTES"));
     }
 }

@@ -23,7 +23,7 @@ final class PolicyValidator {
     /** From here on the memory of a sliding window log is worth a word. */
     private static final long LARGE_LOG = 10_000;
 
-    private static final String UNWRITTEN = "changes still to be written";
+    private static final String UNWRITTEN = "pending write-behind changes";
 
     private PolicyValidator() {}
 
@@ -54,7 +54,7 @@ final class PolicyValidator {
                         ? Acceptance.rejected(
                                 Reason.CLUSTER_NOT_FOUND,
                                 use.field() + ": " + use.cluster().described()
-                                        + " does not exist; create it, or name one that does (kubectl get "
+                                        + " does not exist; create it, or reference an existing one (kubectl" + " get "
                                         + use.cluster().kind().name().toLowerCase(Locale.ROOT) + " -A)")
                         : notAdmitted(use, policy));
     }
@@ -69,9 +69,9 @@ final class PolicyValidator {
     private static Acceptance notAdmitted(ClusterUse use, Policy policy) {
         return Acceptance.rejected(
                 Reason.NOT_ALLOWED,
-                use.field() + ": no " + use.cluster().described() + " admits policies of namespace "
+                use.field() + ": no " + use.cluster().described() + " allows policies from namespace "
                         + policy.id().namespace()
-                        + "; ask its owner to allow them in spec.access.allowedNamespaces, or name one of this namespace");
+                        + "; ask its owner to allow the namespace in spec.access.allowedNamespaces, or" + " reference one in this namespace");
     }
 
     private static Optional<Acceptance> unsafe(ClusterUse use, WorkloadInputs inputs) {
@@ -91,7 +91,7 @@ final class PolicyValidator {
             return Optional.of(Acceptance.rejected(
                     Reason.UNSAFE_EVICTION,
                     use.field() + ": whether " + use.cluster().described() + " may evict " + what
-                            + " is not known before it is reached; its conditions say what is in the way"));
+                            + " is unknown until it is reachable; see its conditions for the cause"));
         }
         return !cluster.evicts()
                 ? Optional.empty()
@@ -99,16 +99,16 @@ final class PolicyValidator {
                         Reason.UNSAFE_EVICTION,
                         use.field() + ": " + use.cluster().described() + " has memory policy "
                                 + cluster.evictionPolicy() + " and may evict " + what
-                                + "; set it to noeviction, or give " + entry + " the clusterRef of one that has it"));
+                                + "; set the policy to noeviction, or point the clusterRef of " + entry + " to a Redis with noeviction"));
     }
 
     private static Optional<Acceptance> forgets(ClusterUse use, ClusterFacts cluster, String what, String entry) {
         if (!cluster.appendOnly() && use.cluster().kind() == ClusterKind.ExternalRedis) {
             return Optional.of(Acceptance.rejected(
                     Reason.UNSAFE_EVICTION,
-                    use.field() + ": " + use.cluster().described() + " writes no append-only file and loses " + what
-                            + " when it restarts; set appendonly yes there, or give " + entry
-                            + " the clusterRef of one that does"));
+                    use.field() + ": " + use.cluster().described() + " has no append-only file and loses " + what
+                            + " when it restarts; set appendonly yes there, or point the clusterRef of " + entry
+                            + " to a Redis that has one"));
         }
         return cluster.appendOnly()
                 ? Optional.empty()
@@ -116,8 +116,8 @@ final class PolicyValidator {
                         Acceptance.rejected(
                                 Reason.UNSAFE_EVICTION,
                                 use.field() + ": " + use.cluster().described() + " loses " + what
-                                        + " when its pods restart; give " + entry
-                                        + " the clusterRef of one with persistence.mode AppendOnly and memory.policy noeviction"));
+                                        + " when its pods restart; point the clusterRef of " + entry
+                                        + " to a RedisCluster with persistence.mode AppendOnly and" + " memory.policy noeviction"));
     }
 
     private static Optional<Acceptance> tooFewReplicas(Policy policy, WorkloadInputs inputs) {
@@ -128,15 +128,15 @@ final class PolicyValidator {
                 return Optional.of(Acceptance.rejected(
                         Reason.INVALID,
                         "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
-                                + " can't be waited for on " + cluster.id().described()
-                                + ", which is of mode Cluster; write 0, or use a RedisCluster of mode Sentinel"));
+                                + " is not supported on " + cluster.id().described()
+                                + ", which is in Cluster mode; set it to 0, or use a RedisCluster in Sentinel" + " mode"));
             }
             if (lock.minReplicasAcked() > cluster.replicas()) {
                 return Optional.of(Acceptance.rejected(
                         Reason.INVALID,
                         "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
                                 + " is more than the " + cluster.replicas() + " replicas of "
-                                + cluster.id().described() + ", so nobody would ever get the lock; write at most "
+                                + cluster.id().described() + ", so the lock could never be acquired; set it to at most "
                                 + cluster.replicas()
                                 + (cluster.id().kind() == ClusterKind.RedisCluster
                                         ? ", or raise its spec.replicas"
@@ -153,7 +153,7 @@ final class PolicyValidator {
                         holder.cluster(),
                         isOfNamespace(holder.policy(), policy),
                         "\"" + holder.prefix() + "\" of " + PolicyKind.CACHE.text() + " " + holder.policy()
-                                + ", which has it in force"));
+                                + ", which is already using it"));
     }
 
     private static Optional<Acceptance> prefixTaken(Policy policy, List<KeyClaim> open, WorkloadInputs inputs) {
@@ -174,8 +174,8 @@ final class PolicyValidator {
         return Acceptance.rejected(
                 Reason.CONFLICTED,
                 "spec.keyPrefix: \"" + policy.keyPrefix() + "\" overlaps "
-                        + (named ? other : "one of another namespace") + " on " + cluster.described()
-                        + "; write a prefix that neither starts with the other, such as \""
+                        + (named ? other : "a prefix of another namespace") + " on " + cluster.described()
+                        + "; neither prefix may start with the other, so use one such as \""
                         + policy.id().namespace() + "-" + policy.id().name() + ":\"");
     }
 
@@ -201,9 +201,9 @@ final class PolicyValidator {
         policy.part().limits().forEach((name, limit) -> {
             if (limit.algorithm() == LimitEntry.Algorithm.SlidingWindowLog
                     && limit.rate().limit() > LARGE_LOG) {
-                warnings.add("spec.limits." + name + ".rate.limit: SlidingWindowLog remembers every request, up to "
+                warnings.add("spec.limits." + name + ".rate.limit: SlidingWindowLog stores every request, using up to "
                         + LimitArithmetic.logMemory(limit.rate().limit())
-                        + " of memory for each subject; SlidingWindowCounter needs a few bytes");
+                        + " of memory per subject; SlidingWindowCounter needs only a few bytes");
             }
         });
         return warnings;

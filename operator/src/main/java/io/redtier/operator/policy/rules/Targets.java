@@ -51,8 +51,7 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
             }
         }
         if (refs.isEmpty()) {
-            errors.add("spec.targetRefs: is empty; write at least one workload such as {group: apps, kind:"
-                    + " Deployment, name: catalog}");
+            errors.add("spec.targetRefs: is empty; add at least one workload such as {group: apps, kind: Deployment," + " name: catalog}");
         }
         return new Targets(List.copyOf(found), selectors);
     }
@@ -63,8 +62,7 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
         boolean watched = group.equals(APPS) && WATCHED.contains(target.kind());
         if (!watched && (group.equals(APPS) || !ref.path("selector").isObject())) {
             problems.add(field + ": " + group + "/" + target.kind()
-                    + " can't be a target; write group apps and kind Deployment, StatefulSet or DaemonSet, or the group"
-                    + " of another kind and a selector of its pods");
+                    + " is not a supported target; use group apps with kind Deployment, StatefulSet or" + " DaemonSet, or the group of another kind with a selector for its pods");
         }
         if (target.name().length() > PublishedNames.longestWorkloadName(target)) {
             problems.add(field + ".name: " + target.name().length()
@@ -118,19 +116,18 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
             switch (String.valueOf(expression.getOperator())) {
                 case "In", "NotIn" -> {
                     if (values.isEmpty()) {
-                        problems.add(field + ".values: is empty; write at least one value, or operator Exists or"
-                                + " DoesNotExist");
+                        problems.add(field + ".values: is empty; add at least one value, or use operator Exists or DoesNotExist");
                     }
                 }
                 case "Exists", "DoesNotExist" -> {
                     if (!values.isEmpty()) {
-                        problems.add(field + ".values: have no meaning with operator " + expression.getOperator()
-                                + "; remove them, or write operator In or NotIn");
+                        problems.add(field + ".values: not allowed with operator " + expression.getOperator()
+                                + "; remove them, or use operator In or NotIn");
                     }
                 }
                 default ->
                     problems.add(field + ".operator: " + quoted(expression.getOperator())
-                            + " is no operator; write In, NotIn, Exists or DoesNotExist");
+                            + " is not a valid operator; use In, NotIn, Exists or DoesNotExist");
             }
             values.forEach(value -> checkValue(field + ".values", value, problems));
         }
@@ -138,20 +135,18 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
         private static void checkKey(String field, String key, List<String> problems) {
             if (key == null || !KEY.matcher(key).matches()) {
                 problems.add(
-                        field + ": " + quoted(key) + " is no key of a label; write at most 63 letters, digits, '-',"
-                                + " '_' and '.' with a letter or digit at both ends, such as app or app.kubernetes.io/name");
+                        field + ": " + quoted(key) + " is not a valid label key; use at most 63 letters, digits, '-', '_' and '.' with a" + " letter or digit at both ends, such as app or app.kubernetes.io/name");
             }
         }
 
         private static void checkValue(String field, String value, List<String> problems) {
             if (value == null || !VALUE.matcher(value).matches()) {
-                problems.add(field + ": " + quoted(value) + " is no value of a label; write at most 63 letters, digits,"
-                        + " '-', '_' and '.' with a letter or digit at both ends");
+                problems.add(field + ": " + quoted(value) + " is not a valid label value; use at most 63 letters, digits, '-', '_' and '.' with a letter" + " or digit at both ends");
             }
         }
 
         private static String quoted(String text) {
-            return text == null ? "nothing" : "\"" + text + "\"";
+            return text == null ? "a missing value" : "\"" + text + "\"";
         }
     }
 }

@@ -69,14 +69,13 @@ public record WorkloadInputs(
                     ? Optional.of(
                             "no pod in namespace " + workload.namespace() + " is known to have the labels of "
                                     + PublishedNames.text(workload)
-                                    + "; start it, or correct the selector: the policy takes effect by itself when there is one")
+                                    + "; start the workload, or correct the selector: the policy takes effect" + " automatically once a pod matches")
                     : Optional.empty();
         }
         return workloadExists
                 ? Optional.empty()
                 : Optional.of(PublishedNames.text(workload)
-                        + " does not exist; create it, or name one that does: the policy takes effect by itself"
-                        + " when it appears");
+                        + " does not exist; create it, or reference an existing workload: the policy takes" + " effect automatically when it appears");
     }
 
     /** What {@code policy} contributed to the document in force. */

@@ -39,8 +39,8 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
                 firstOf(lagging.stream().map(EnforcementProgress::words).toList()));
         List<String> silent = instances.silent();
         if (!silent.isEmpty()) {
-            words.add("no word of " + String.join(", ", firstOf(silent))
-                    + " (ready, but without a document yet, cut off from" + " Redis, or without Redtier)");
+            words.add("no report from " + String.join(", ", firstOf(silent))
+                    + " (ready, but has no policy document yet, cannot reach Redis, or does not use Redtier)");
         }
         int reporting = instances.reports().size();
         return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size(), List.copyOf(words));
@@ -67,8 +67,8 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
 
     private static String words(InstanceReport report) {
         String runs = report.instance() + " runs "
-                + (report.generation() == 0 ? "nothing" : "generation " + report.generation());
-        return report.error() == null ? runs : runs + ", it refuses a document: " + shortened(report.error());
+                + (report.generation() == 0 ? "no policy document" : "generation " + report.generation());
+        return report.error() == null ? runs : runs + " and rejected a document: " + shortened(report.error());
     }
 
     private static String shortened(String error) {

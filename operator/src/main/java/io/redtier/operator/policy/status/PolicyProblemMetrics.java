@@ -51,7 +51,7 @@ public class PolicyProblemMetrics {
                     policy,
                     problems.stream()
                             .map(problem -> (Meter) Gauge.builder(NAME, () -> 1)
-                                    .description("1 for each policy that is not in force, or that requests get past")
+                                    .description("1 for each policy that is not in effect or that requests bypass")
                                     .tags(more.and("type", problem.getType(), "reason", problem.getReason()))
                                     .register(registry))
                             .toList());

@@ -67,7 +67,7 @@ public class PolicyReporter {
                 + PublishedNames.text(document.workload()) + " is in ConfigMap "
                 + PublishedNames.configMap(document.workload())
                 + (reached.isEmpty() ? "" : " and on " + reached)
-                + (missing.isEmpty() ? "" : "; " + missing + " gets it as soon as it can be reached");
+                + (missing.isEmpty() ? "" : "; " + missing + " will receive it once it is reachable");
         concerned(document, policies, before).forEach(policy -> normal(policy.id(), "PolicyPublished", message));
     }
 
@@ -114,7 +114,7 @@ public class PolicyReporter {
     /** A pod is evicted since it was started without its sidecar. */
     public void evicted(Workload workload, String pod) {
         String message = "evicted pod " + pod + " of " + PublishedNames.text(workload)
-                + ", which was started without its sidecar; the next one gets it";
+                + ", which started without its sidecar; the replacement pod will get one";
         List<Policy> policies = watch.policiesOf(workload);
         policies.forEach(policy -> normal(policy.id(), "PodEvicted", message));
         if (policies.isEmpty()) {
@@ -125,8 +125,7 @@ public class PolicyReporter {
     /** Evicting does not help. */
     public void notInjectedAgain(Workload workload) {
         String message = "a pod of " + PublishedNames.text(workload)
-                + " that replaced an evicted one has no sidecar either, so no more are evicted for an hour; look for another"
-                + " webhook that removes it, or a firewall before injection.port of the chart";
+                + " that replaced an evicted pod has no sidecar either, so evictions pause for an hour; check" + " for another webhook that removes the sidecar, or a firewall that blocks the chart's" + " injection.port";
         LOG.warn(message);
         watch.policiesOf(workload).forEach(policy -> {
             HasMetadata object = watch.object(policy.id());
@@ -138,18 +137,18 @@ public class PolicyReporter {
 
     /** Instances have something to end on a RedisCluster that their policies have left. */
     public void userStays(OrphanedUser user, Instant most) {
-        String message = "instances of " + PublishedNames.text(user.workload()) + " still end on "
+        String message = "instances of " + PublishedNames.text(user.workload()) + " are still finishing work on "
                 + user.cluster().described()
-                + " what they began there; their user there stays until that is done, at most until "
+                + "; their Redis user there is kept until they finish, at the latest until "
                 + most.truncatedTo(ChronoUnit.SECONDS);
         policies(user).forEach(policy -> normal(policy.id(), "FormerRedisInUse", message));
     }
 
     /** A user is taken away although something may need it. */
     public void userTaken(OrphanedUser user, Duration after) {
-        String message = "the user of " + PublishedNames.text(user.workload()) + " was taken from "
+        String message = "the Redis user of " + PublishedNames.text(user.workload()) + " was removed from "
                 + user.cluster().described() + " after " + after.toSeconds()
-                + " s, though not all instances are known to do without it";
+                + " s, although some instances may still need it";
         LOG.warn(message);
         policies(user).forEach(policy -> {
             HasMetadata object = watch.object(policy.id());
@@ -157,8 +156,7 @@ public class PolicyReporter {
                 events.warning(
                         object,
                         "FormerRedisLeft",
-                        message + ". Jobs and changes that wait there are done once a policy with the same keyPrefix"
-                                + " names that Redis again");
+                        message + ". Jobs and changes pending there are processed once a policy with the same" + " keyPrefix references that Redis again");
             }
         });
     }
@@ -176,8 +174,7 @@ public class PolicyReporter {
         events.normal(
                 policy,
                 "CachesEmptied",
-                String.join(", ", emptied.getCaches()) + ", as " + EmptyRequest.ANNOTATION + "=" + emptied.getRequest()
-                        + " asks for");
+                "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + EmptyRequest.ANNOTATION + "=" + emptied.getRequest());
     }
 
     /** All live instances run what an accepted policy says. */
@@ -190,8 +187,8 @@ public class PolicyReporter {
         events.warning(
                 policy,
                 PolicyStatuses.PUBLISH_REFUSED,
-                "gave up after " + after.toSeconds() + " s: it is still in the policy document of "
-                        + PublishedNames.text(workload) + ", since the API server refuses the change: " + words);
+                "gave up after " + after.toSeconds() + " s: the policy is still in the policy document of "
+                        + PublishedNames.text(workload) + ", because the API server rejects the change: " + words);
     }
 
     /** A policy that is being deleted is out of the document of a workload. */
@@ -200,10 +197,9 @@ public class PolicyReporter {
                 policy,
                 "WorkloadPolicyRemoved",
                 last
-                        ? "it was the last policy of " + PublishedNames.text(workload)
-                                + ": its ConfigMap is gone, its Secret goes with its last user in Redis, and instances hear"
-                                + " that nothing is in force"
-                        : "it is out of the policy document of " + PublishedNames.text(workload));
+                        ? "removed the last policy of " + PublishedNames.text(workload)
+                                + ": its ConfigMap is deleted, its Secret is deleted with its last Redis user," + " and instances are notified that no policy is in effect"
+                        : "removed the policy from the policy document of " + PublishedNames.text(workload));
     }
 
     /** A policy is deleted although Redis still has the document. */
@@ -211,12 +207,12 @@ public class PolicyReporter {
         events.warning(
                 policy,
                 "RedisKeyLeft",
-                "gave up after " + after.toSeconds() + " s: the ConfigMap is gone, but the key "
-                        + key + " is left on "
+                "gave up after " + after.toSeconds() + " s: the ConfigMap is deleted, but the key "
+                        + key + " remains on "
                         + problems.entrySet().stream()
                                 .map(problem -> problem.getKey().described() + " (" + problem.getValue() + ")")
                                 .collect(Collectors.joining(", "))
-                        + "; instances that run go on with what it says until they are restarted");
+                        + "; running instances keep using that policy document until they restart");
     }
 
     private void normal(PolicyId id, String reason, String message) {

@@ -117,14 +117,14 @@ public final class PolicyStatuses {
         return StatusCondition.isTrue(
                 ACCEPTED,
                 Reason.ACCEPTED.text(),
-                acceptance.message() + (warnings.isEmpty() ? "" : "; beware: " + warnings));
+                acceptance.message() + (warnings.isEmpty() ? "" : "; warning: " + warnings));
     }
 
     private static String refusal(Map.Entry<PublishResult, Decision> entry, String words) {
         return "not published for " + PublishedNames.text(entry.getKey().workload()) + ": " + words
                 + (entry.getValue().inForce() == InForce.NOTHING
-                        ? " (some of what was published is still to be removed)"
-                        : " (what was there stays in force)");
+                        ? " (some published objects have yet to be removed)"
+                        : " (the previous version stays in effect)");
     }
 
     private static StatusCondition enforced(
@@ -134,14 +134,14 @@ public final class PolicyStatuses {
             Map<ClusterId, String> notReady) {
         if (decisions.values().stream().allMatch(decision -> decision.inForce() == InForce.NOTHING)) {
             return StatusCondition.isFalse(
-                    ENFORCED, NOT_ACCEPTED, "nothing of this policy is in force; the condition Accepted says why");
+                    ENFORCED, NOT_ACCEPTED, "this policy is not in effect; see the Accepted condition");
         }
         String refusals = decisions.entrySet().stream()
                 .flatMap(entry -> entry.getKey().refusal().stream().map(words -> refusal(entry, words)))
                 .collect(Collectors.joining("; "));
         if (!refusals.isEmpty()) {
             return StatusCondition.isFalse(
-                    ENFORCED, PUBLISH_REFUSED, refusals + ". Correct what forbids it, it is tried again");
+                    ENFORCED, PUBLISH_REFUSED, refusals + ". Fix the cause of the rejection; the operator retries automatically");
         }
         Map<ClusterId, String> problems = new TreeMap<>(notReady);
         decisions.keySet().forEach(result -> problems.putAll(result.problems()));
@@ -162,8 +162,8 @@ public final class PolicyStatuses {
             return StatusCondition.isFalse(
                     ENFORCED,
                     NOT_ACCEPTED,
-                    "an earlier version of this policy is in force for " + earlier
-                            + "; the condition Accepted says why not this one");
+                    "an earlier version of this policy is in effect for " + earlier
+                            + "; see the Accepted condition for why this version is not");
         }
         String nowhere = decisions.entrySet().stream()
                 .filter(entry -> entry.getValue().inForce() == InForce.NOTHING)
@@ -173,7 +173,7 @@ public final class PolicyStatuses {
             return StatusCondition.isFalse(
                     ENFORCED,
                     NOT_ACCEPTED,
-                    "nothing of this policy is in force for " + nowhere + "; the condition Accepted says why");
+                    "this policy is not in effect for " + nowhere + "; see the Accepted condition");
         }
         return reported(since);
     }
@@ -194,7 +194,7 @@ public final class PolicyStatuses {
                     incomplete.entrySet().stream()
                             .map(entry -> entry.getValue().loaded() + " of "
                                     + entry.getValue().total() + " instances of " + entry.getKey()
-                                    + " have loaded it: "
+                                    + " have loaded the policy: "
                                     + String.join("; ", entry.getValue().lagging()))
                             .collect(Collectors.joining(". ")));
         }
@@ -203,16 +203,15 @@ public final class PolicyStatuses {
                     ENFORCED,
                     NOT_REPORTED,
                     "no instance of " + String.join(", ", silent.keySet())
-                            + " reports. Instances do when they use the Redtier library, have the document mounted and"
-                            + " reach its Redis");
+                            + " is reporting. To report, an instance must use the Redtier library, mount the" + " policy document and reach its Redis");
         }
         return StatusCondition.isTrue(
                 ENFORCED,
                 ENFORCED,
                 complete.entrySet().stream()
-                        .map(entry -> "in force in "
+                        .map(entry -> "in effect in "
                                 + (entry.getValue().total() == 1
-                                        ? "the one instance"
+                                        ? "the only instance"
                                         : "all " + entry.getValue().total() + " instances")
                                 + " of " + entry.getKey())
                         .collect(Collectors.joining(", ")));

@@ -46,9 +46,8 @@ public final class WithheldResponses {
         return Optional.of(StatusCondition.isTrue(
                 RESPONSES_NOT_CACHED,
                 NOT_MARKED,
-                "answers to requests with cookies are not cached. If they are for all users, let the app send"
-                        + " Cache-Control: public, or write All in " + String.join(" and ", fields)
-                        + "; if not, Anonymous"));
+                "responses to requests with cookies are not cached. If all users may share them, send" + " Cache-Control: public from the app, or set All in " + String.join(" and ", fields)
+                        + "; if not, set Anonymous"));
     }
 
     /** Caches of responses whose policy does not say which. */

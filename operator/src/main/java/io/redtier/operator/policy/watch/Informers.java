@@ -90,7 +90,7 @@ final class Informers {
         try {
             begin().get(startTimeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("can't watch the objects that policies depend on", e);
+            throw new IllegalStateException("cannot watch the objects that policies depend on", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while starting to watch", e);

@@ -70,7 +70,7 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
             throw new KubernetesClientException(new StatusBuilder()
                     .withCode(HTTP_UNPROCESSABLE)
                     .withMessage(other.getKind() + " " + other.getMetadata().getName()
-                            + " is somebody else's, and policies need that name; delete or rename it")
+                            + " is not managed by Redtier, and policies need that name; delete or rename it")
                     .build());
         }
     }

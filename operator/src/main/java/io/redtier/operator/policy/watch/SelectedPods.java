@@ -103,7 +103,7 @@ final class SelectedPods {
             if (failure != null) {
                 LOG.warnf(
                         failure,
-                        "Can't list the pods of %s; it counts as one without pods until that succeeds",
+                        "Cannot list the pods of %s; treating it as having no pods until listing succeeds",
                         PublishedNames.text(workload));
             }
             synchronized (this) {

@@ -37,7 +37,7 @@ class ClusterConnectionTest {
 
     @Test
     void saysWhyThereIsNoWay() {
-        assertThat(connection("{}", "{}").notReady()).isEqualTo("it has no condition Ready yet");
+        assertThat(connection("{}", "{}").notReady()).isEqualTo("it has no Ready condition yet");
         ClusterConnection failing = connection(
                 "{}",
                 "{nodes: [{pod: shop-0, ip: 10.0.0.1, role: Replica}], conditions: [{type: Ready, status: 'False', reason: NoPrimary, message: wait}]}");

@@ -64,7 +64,7 @@ class SuspendedCachesMockTest {
 
             suspend(true);
             assertThat(world.condition(NAMESPACE, "catalog", "Suspended", "SpecSuspend"))
-                    .endsWith("Write suspend: false to have the caches back");
+                    .endsWith("Set suspend: false to resume caching");
             world.event(NAMESPACE, "catalog", "Suspended", "goes to its loader");
             awaitDocument(true, present, earlier);
             apps.forEach(this::awaitLoaded);

@@ -61,7 +61,7 @@ class RedisDocumentsTest {
                             documents.readHash(new ClusterEndpoint(List.of(NODE), List.of(), "secret"), "reports"))
                     .isInstanceOf(JedisDataException.class)
                     .hasMessageContaining(STRANGER)
-                    .hasMessageContaining("no node of this RedisCluster");
+                    .hasMessageContaining("not a node of this RedisCluster");
             assertThatThrownBy(stranger::accept).as("nobody has connected").hasMessageContaining("timed out");
         }
         assertThat(new ClusterEndpoint(List.of(NODE), List.of(STRANGER), "secret").hasNode(STRANGER))

@@ -54,7 +54,7 @@ class DocumentCompilerTest {
                 rollout.podless(policy).resolve(),
                 "shop/limits",
                 Reason.TARGET_NOT_FOUND,
-                "spec.targetRefs: no pod in namespace shop is known to have the labels of Rollout shop/catalog; start it");
+                "spec.targetRefs: no pod in namespace shop is known to have the labels of Rollout" + " shop/catalog; start the workload");
     }
 
     @Test
@@ -78,7 +78,7 @@ class DocumentCompilerTest {
                     resolution,
                     "shop/limits-" + refused,
                     Reason.INVALID,
-                    "spec: with this policy the document of Deployment shop/catalog would have about ");
+                    "spec: with this policy, the policy document of Deployment shop/catalog would have about ");
         }
     }
 
@@ -168,7 +168,7 @@ class DocumentCompilerTest {
                 .with(policy)
                 .resolve();
 
-        assertRejected(after, "shop/catalog", Reason.NOT_ALLOWED, "admits policies of namespace");
+        assertRejected(after, "shop/catalog", Reason.NOT_ALLOWED, "allows policies from namespace");
         assertThat(after.document()).isEmpty();
     }
 
@@ -211,7 +211,7 @@ class DocumentCompilerTest {
                 .with(cache("shop/catalog", 1, "catalog:", "products"))
                 .resolve();
 
-        assertRejected(resolution, "shop/large", Reason.INVALID, "spec: with this policy the document of");
+        assertRejected(resolution, "shop/large", Reason.INVALID, "spec: with this policy, the policy document of");
         assertThat(resolution.document().orElseThrow().caches()).containsOnlyKeys("products");
     }
 }

@@ -54,7 +54,7 @@ class NamespaceQuotaTest {
         assertThat(quota.put(id("a"), minute(1), 61)).containsExactly(id("b"));
 
         assertThat(quota.excess(id("b"))).hasValueSatisfying(message -> assertThat(message)
-                .contains("policies of more than 100 bytes", "REDTIER_POLICY_NAMESPACE_BYTES")
+                .contains("policies that total more than 100 bytes", "REDTIER_POLICY_NAMESPACE_BYTES")
                 .hasSizeLessThanOrEqualTo(200));
         assertThat(quota.put(id("a"), minute(1), 60)).containsExactly(id("b"));
     }

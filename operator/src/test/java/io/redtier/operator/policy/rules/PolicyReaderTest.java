@@ -186,17 +186,17 @@ class PolicyReaderTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-                    keyPrefix: "a b:"    | spec.keyPrefix: "a b:" is empty or holds a blank
+                    keyPrefix: "a b:"    | spec.keyPrefix: "a b:" is empty or contains whitespace
                     keyPrefix: ""        | spec.keyPrefix: "" is empty
-                    keyPrefix: "rl:x:"   | spec.keyPrefix: "rl:x:" overlaps "rl:", which Redtier itself uses
+                    keyPrefix: "rl:x:"   | spec.keyPrefix: "rl:x:" overlaps "rl:", which is reserved for Redtier
                     keyPrefix: "r"       | spec.keyPrefix: "r" overlaps "rl:"
                     caches: {c: {ttl: soon}} | spec.caches.c.ttl: "soon" is no duration
                     caches: {c: {ttl: 0s}}   | spec.caches.c.ttl: "0s" is too short; write "1ms" or more
                     caches: {c: {ttl: 99999h99999h}} | spec.caches.c.ttl: "99999h99999h"
                     caches: {c: {ttl: 1h, storage: {maxValueSize: 0}}} | spec.caches.c.storage.maxValueSize: "0" is too small
-                    targetRefs: []           | spec.targetRefs: is empty; write at least one workload
-                    targetRefs: [{kind: Job, name: j}] | spec.targetRefs[0]: apps/Job can't be a target; write group apps
-                    targetRefs: [{group: x.io, kind: X, name: j}] | spec.targetRefs[0]: x.io/X can't be a target; write group apps
+                    targetRefs: []           | spec.targetRefs: is empty; add at least one workload
+                    targetRefs: [{kind: Job, name: j}] | spec.targetRefs[0]: apps/Job is not a supported target; use group apps
+                    targetRefs: [{group: x.io, kind: X, name: j}] | spec.targetRefs[0]: x.io/X is not a supported target; use group apps
                     """)
     void saysWhatIsWrongWhereAndWhatToWrite(String change, String message) {
         String field = change.substring(0, change.indexOf(':'));
@@ -236,16 +236,16 @@ class PolicyReaderTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-                    matchLabels: {"a b": c}       | matchLabels: "a b" is no key of a label; write at most 63 letters
-                    matchLabels: {a/b/c: d}       | matchLabels: "a/b/c" is no key
-                    matchLabels: {A.io/b: d}      | matchLabels: "A.io/b" is no key
-                    matchLabels: {app: "a b"}     | matchLabels.app: "a b" is no value of a label; write at most 63
-                    matchExpressions: [{key: app, operator: Is, values: [x]}] | matchExpressions[0].operator: "Is" is no operator; write In, NotIn, Exists or DoesNotExist
-                    matchExpressions: [{key: app}]                     | matchExpressions[0].operator: nothing is no operator
-                    matchExpressions: [{operator: Exists}]             | matchExpressions[0].key: nothing is no key
-                    matchExpressions: [{key: app, operator: In}]       | matchExpressions[0].values: is empty; write at least one
-                    matchExpressions: [{key: app, operator: Exists, values: [x]}] | matchExpressions[0].values: have no meaning
-                    matchExpressions: [{key: app, operator: In, values: ["-"]}]   | matchExpressions[0].values: "-" is no value
+                    matchLabels: {"a b": c}       | matchLabels: "a b" is not a valid label key; use at most 63 letters
+                    matchLabels: {a/b/c: d}       | matchLabels: "a/b/c" is not a valid label key
+                    matchLabels: {A.io/b: d}      | matchLabels: "A.io/b" is not a valid label key
+                    matchLabels: {app: "a b"}     | matchLabels.app: "a b" is not a valid label value; use at most 63
+                    matchExpressions: [{key: app, operator: Is, values: [x]}] | matchExpressions[0].operator: "Is" is not a valid operator; use In, NotIn, Exists or DoesNotExist
+                    matchExpressions: [{key: app}]                     | matchExpressions[0].operator: a missing value is not a valid operator
+                    matchExpressions: [{operator: Exists}]             | matchExpressions[0].key: a missing value is not a valid label key
+                    matchExpressions: [{key: app, operator: In}]       | matchExpressions[0].values: is empty; add at least one
+                    matchExpressions: [{key: app, operator: Exists, values: [x]}] | matchExpressions[0].values: not allowed with operator
+                    matchExpressions: [{key: app, operator: In, values: ["-"]}]   | matchExpressions[0].values: "-" is not a valid label value
                     """)
     void aSelectorThatTheApiServerDoesNotTakeIsRefusedAndItsWorkloadStaysATarget(String selector, String message) {
         Policy policy = rollout(selector);

@@ -34,7 +34,7 @@ class PolicyValidatorTest {
                 resolution,
                 "shop/a-young",
                 Reason.CONFLICTED,
-                "spec.caches.products: the older CachePolicy shop/z-old has this name for Deployment shop/catalog, too");
+                "spec.caches.products: the older CachePolicy shop/z-old already uses this name for" + " Deployment shop/catalog; rename");
         assertThat(resolution.document().orElseThrow().caches().get("products").policy())
                 .isEqualTo("shop/z-old");
     }
@@ -47,7 +47,7 @@ class PolicyValidatorTest {
                 .with(cache("shop/a", 1, "a:", "products"))
                 .resolve();
 
-        assertRejected(resolution, "shop/b", Reason.CONFLICTED, "the older CachePolicy shop/a has this name");
+        assertRejected(resolution, "shop/b", Reason.CONFLICTED, "the older CachePolicy shop/a already uses this name");
     }
 
     @Test
@@ -109,8 +109,7 @@ class PolicyValidatorTest {
                     taker,
                     "shop/older",
                     Reason.CONFLICTED,
-                    "spec.keyPrefix: \"" + prefix + "\" overlaps \"theirs:\" of CachePolicy shop/theirs, which has it"
-                            + " in force on RedisCluster shop/shop");
+                    "spec.keyPrefix: \"" + prefix + "\" overlaps \"theirs:\" of CachePolicy shop/theirs, which is already using it on" + " RedisCluster shop/shop");
             assertThat(taker.document()).isEmpty();
         }
         Policy mine = cache("shop/mine", 2, "mine:", "products");
@@ -133,7 +132,7 @@ class PolicyValidatorTest {
                 .stranger(cache("shop/theirs", 2, "", "c"))
                 .resolve();
 
-        assertRejected(taker, "shop/older", Reason.CONFLICTED, "of CachePolicy shop/theirs, which has it in force");
+        assertRejected(taker, "shop/older", Reason.CONFLICTED, "of CachePolicy shop/theirs, which is already using it");
     }
 
     @Test
@@ -200,7 +199,7 @@ class PolicyValidatorTest {
                         resolution,
                         "shop/catalog",
                         Reason.NOT_ALLOWED,
-                        "spec.clusterRef: no RedisCluster redis/shared admits policies of namespace shop");
+                        "spec.clusterRef: no RedisCluster redis/shared allows policies from namespace shop");
             }
         }
     }
@@ -227,7 +226,7 @@ class PolicyValidatorTest {
         for (Given conflict :
                 List.of(shared(guest).stranger(theirs), shared(guest).holder(theirs))) {
             Resolution resolution = conflict.resolve();
-            assertRejected(resolution, "shop/catalog", Reason.CONFLICTED, "overlaps one of another namespace on");
+            assertRejected(resolution, "shop/catalog", Reason.CONFLICTED, "overlaps a prefix of another namespace on");
             assertThat(message(resolution)).doesNotContain("plans");
         }
     }
@@ -278,6 +277,6 @@ class PolicyValidatorTest {
         assertThat(verdict(resolution, "shop/limits").warnings())
                 .singleElement()
                 .asString()
-                .startsWith("spec.limits.large.rate.limit: SlidingWindowLog remembers every request, up to 1.4 MB");
+                .startsWith("spec.limits.large.rate.limit: SlidingWindowLog stores every request, using up to 1.4 MB");
     }
 }

@@ -34,7 +34,7 @@ class EnforcedConditionTest {
                 "Enforced",
                 "True",
                 "Enforced",
-                "in force in all 2 instances of Deployment shop/catalog (revision " + REVISION + ")");
+                "in effect in all 2 instances of Deployment shop/catalog (revision " + REVISION + ")");
         assertThat(status.getInstances().getSummary()).isEqualTo("2/2");
     }
 
@@ -55,7 +55,7 @@ class EnforcedConditionTest {
                 "False",
                 "NotYetLoaded",
                 "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
-                        + ") have loaded it: a runs nothing; b runs generation 2, it refuses a document: limits.x: no");
+                        + ") have loaded the policy: a runs no policy document; b runs generation 2 and rejected a" + " document: limits.x: no");
         assertThat(status.getInstances().getLoaded()).isEqualTo(1);
         assertThat(status.getInstances().getTotal()).isEqualTo(3);
     }
@@ -67,8 +67,7 @@ class EnforcedConditionTest {
                 "Enforced",
                 "False",
                 "NotAccepted",
-                "an earlier version of this policy is in force for Deployment shop/catalog; the condition Accepted says"
-                        + " why not this one");
+                "an earlier version of this policy is in effect for Deployment shop/catalog; see the" + " Accepted condition for why this version is not");
     }
 
     @Test
@@ -82,7 +81,7 @@ class EnforcedConditionTest {
                 "Enforced",
                 "False",
                 "NotAccepted",
-                "nothing of this policy is in force for StatefulSet shop/a-store; the condition Accepted says why");
+                "this policy is not in effect for StatefulSet shop/a-store; see the Accepted condition");
         assertThat(status.getInstances().getSummary())
                 .as("those that are to run it")
                 .isEqualTo("1/1");
@@ -99,8 +98,7 @@ class EnforcedConditionTest {
                 "False",
                 "NotYetLoaded",
                 "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
-                        + ") have loaded it: no word of b, c (ready, but without a document yet, cut off from Redis, or"
-                        + " without Redtier)");
+                        + ") have loaded the policy: no report from b, c (ready, but has no policy document yet," + " cannot reach Redis, or does not use Redtier)");
         assertThat(status.getInstances().getSummary()).isEqualTo("1/3");
     }
 }

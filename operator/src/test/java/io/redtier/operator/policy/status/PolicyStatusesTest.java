@@ -47,8 +47,7 @@ class PolicyStatusesTest {
                 "NotReported",
                 "no instance of Deployment shop/catalog (revision " + REVISION
                         + "), StatefulSet shop/a-store (revision "
-                        + document(STORE).revision() + ") reports. Instances do when they use the Redtier library, have"
-                        + " the document mounted and reach its Redis");
+                        + document(STORE).revision() + ") is reporting. To report, an instance must use the Redtier library, mount the policy" + " document and reach its Redis");
         assertThat(status.getInstances().getSummary()).isEqualTo("0/0");
         assertThat(status.getObservedGeneration()).isEqualTo(5);
         assertThat(status.getDocuments())
@@ -77,7 +76,7 @@ class PolicyStatusesTest {
                 "Enforced",
                 "False",
                 "NotAccepted",
-                "nothing of this policy is in force; the condition Accepted says why");
+                "this policy is not in effect; see the Accepted condition");
         assertThat(nothing.getDocuments()).isEmpty();
     }
 

@@ -35,8 +35,7 @@ class PolicyWarningsTest {
                     assertThat(condition.type()).isEqualTo("PathsNeverMatch");
                     assertThat(condition.message())
                             .startsWith(
-                                    "spec.limits.a.when.paths: \"/api/.*\" matches no usual path; write \"/api/**\";"
-                                            + " spec.limits.a.when.paths: \"/users/:id\" matches no usual path; write \"/users/*\"")
+                                    "spec.limits.a.when.paths: \"/api/.*\" is unlikely to match any request path; use" + " \"/api/**\"; spec.limits.a.when.paths: \"/users/:id\" is unlikely to match any request" + " path; use \"/users/*\"")
                             .doesNotContain("dots", "/orders");
                 });
         Policy caches = PolicyReader.read(Serialization.unmarshal("""
@@ -51,7 +50,7 @@ class PolicyWarningsTest {
                 .singleElement()
                 .extracting(StatusCondition::message)
                 .asString()
-                .startsWith("spec.caches.pages.http.paths: \"/search?q=*\" matches no usual path; write \"/search\"");
+                .startsWith("spec.caches.pages.http.paths: \"/search?q=*\" is unlikely to match any request path;" + " use \"/search\"");
     }
 
     @Test

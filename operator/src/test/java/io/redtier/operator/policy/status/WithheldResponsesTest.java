@@ -81,7 +81,7 @@ class WithheldResponsesTest {
             assertThat(condition.getStatus()).isEqualTo("True");
             assertThat(condition.getReason()).isEqualTo("NotMarkedByApp");
             assertThat(condition.getMessage())
-                    .contains("Cache-Control: public", "write All in spec.caches.pages.http.cacheMode;");
+                    .contains("Cache-Control: public", "set All in spec.caches.pages.http.cacheMode;");
         });
         assertThat(Conditions.find(warned.getConditions(), "Accepted")
                         .orElseThrow()

@@ -26,8 +26,8 @@ final class OperatorProcess implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(OperatorProcess.class);
     private static final Path JAR = Path.of("target/quarkus-app/quarkus-run.jar");
     private static final String ACTS = "'rediscluster' controller started";
-    private static final String STANDS_BY = "stands by from now on";
-    private static final String PREPARED = "stands by and is prepared";
+    private static final String STANDS_BY = "lost leadership and is now on standby";
+    private static final String PREPARED = "is on standby and ready to take over";
     /** Of Quarkus; who is told to end before can't do so in good order. */
     private static final String UP = " started in ";
     /** Of all operators of this run. */

@@ -52,8 +52,7 @@ class SpecUsersTest {
         assertThat(given.problems())
                 .containsExactly(new Problem(
                         "SecretNotAllowed",
-                        "spec.auth.users[a].passwordSecretRef: the Secret foreign does not allow that; somebody who may"
-                                + " change it can: kubectl label secret foreign -n shop redtier.io/use=allowed"));
+                        "spec.auth.users[a].passwordSecretRef: the Secret foreign lacks the opt-in label; to" + " allow its use, run: kubectl label secret foreign -n shop redtier.io/use=allowed"));
     }
 
     @Test
