@@ -22,8 +22,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: No operator looks after RedisClusters
-              description: No Redtier operator acts, or Prometheus does not see it. The Services of all RedisClusters with sentinels lead nowhere after the next failover, and changes and repairs wait.
+              summary: The Redtier operator has no leader
+              description: No Redtier operator pod is the leader, or Prometheus cannot scrape the leader. After the next failover, the Services of RedisClusters in Sentinel mode will not point to the new primary. Changes and repairs are on hold.
               runbook_url: docs/runbooks.md#redtieroperatornotacting
 
   - name: figures of Redis

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: redtier
-description: The Redtier operator and its custom resources, a managed Redis caching tier
+description: The Redtier operator and its CRDs, which provide a managed Redis caching tier
 type: application
 version: 0.3.0-SNAPSHOT
 appVersion: 0.3.0-SNAPSHOT

@@ -1,129 +1,141 @@
-# Every value of the chart. values.schema.json refuses names and types that are not here.
+# All values of the chart. values.schema.json rejects unknown names and wrong types.
 
 image:
   repository: docker.io/redtier/operator
   # Default: the appVersion of the chart.
   tag: ""
   pullPolicy: IfNotPresent
-# Names of Secrets in the release's namespace, as [{name: registry}]. Those of Redis are redisImagePullSecrets, of sidecars
-# injection.imagePullSecrets.
+# Image pull Secrets for the operator, in the release namespace, such as [{name: registry}]. For Redis pods use
+# redisImagePullSecrets, and for sidecars use injection.imagePullSecrets.
 imagePullSecrets: []
 
-# The namespaces that the operator looks after, which have to exist; none: all. With some it has a Role in each of them and no
-# ClusterRole. Definitions and the webhook are cluster-wide all the same: who may not install them sets crds.install and
-# injection.enabled to false, and asks an admin for the definitions.
+# Namespaces that the operator watches. They must exist. An empty list means all namespaces. With a list, the operator
+# gets a Role in each namespace and no ClusterRole. The CRDs and the webhook are still cluster-wide. If you lack the
+# RBAC permissions to install them, set crds.install and injection.enabled to false and ask a cluster administrator to
+# install the CRDs.
 watchNamespaces: []
 
-# Whether Kubernetes' own roles view, edit and admin also cover RedisClusters and policies, by two ClusterRoles that add to them. With
-# watchNamespaces there are none: docs/install.md.
+# Whether to create two aggregated ClusterRoles that extend the built-in roles view, edit and admin to RedisClusters and
+# policies. They are not created when watchNamespaces is set; see docs/install.md.
 aggregateClusterRoles: true
 
-# Whether API servers refuse to delete a RedisCluster with the annotation redtier.io/protected=true, by a ValidatingAdmissionPolicy. Needs
-# Kubernetes 1.30; before that, and with watchNamespaces, there is none.
+# Whether a ValidatingAdmissionPolicy rejects the deletion of RedisClusters that have the annotation
+# redtier.io/protected=true. The policy is not created on Kubernetes before 1.30, or when watchNamespaces is set.
 deletionProtection: true
 
-# How many operators run. One acts; another one goes on at once when it is told to end, and about 20 s after it was killed. Only an
-# operator lets the Service of a RedisCluster follow a failover, and the machine that is lost may be that of the primary and that of
-# the operator.
+# Number of operator pods. They use leader election: one pod is the leader, and the others stand by. A standby takes
+# over about 1 s after the leader shuts down gracefully. If the leader is killed, a standby takes over when the Lease
+# expires, after about 15 s. With replicas: 1, the Lease lasts 30 s.
+# Run at least two pods for high availability. Only the operator points a RedisCluster's Service to the new primary
+# after a failover, and one Kubernetes node failure can take down both the primary and the leader.
 replicas: 2
 
 crds:
-  # Whether this release installs and upgrades the custom resource definitions. They stay when the release is uninstalled,
-  # because removing them removes every RedisCluster with its data.
+  # Whether this release installs and upgrades the CRDs. The CRDs are kept when the release is uninstalled, because
+  # deleting them deletes every RedisCluster and its data.
   install: true
 
-# The sidecar, for pods with the label redtier.io/inject: docs/sidecar.md. Its image also leads clients outside Kubernetes to
-# Redis: docs/clients.md.
+# Sidecar injection for pods with the label redtier.io/inject; see docs/sidecar.md. The gateway for clients outside
+# Kubernetes uses the same image; see docs/clients.md.
 injection:
-  # Whether there is an admission webhook that adds it.
+  # Whether to install the admission webhook that injects the sidecar.
   enabled: true
-  # Of the operator's pods, where API servers have to get in. A firewall may be in their way: private GKE clusters need a rule for any
-  # port but 10250 and 443. 1024 or higher.
+  # Webhook port of the operator pods, 1024 or higher. The API server must be able to reach this port. Private GKE
+  # clusters need a firewall rule for any port other than 10250 and 443.
   port: 8443
-  # Whether pods that were started without it, since no operator answered, are evicted: one of a workload at a time, if another one
-  # is ready and disruption budgets admit it. The annotation redtier.io/evict-without-sidecar of a pod template goes first.
+  # Whether to evict pods that started without the sidecar because the webhook was unavailable. The operator evicts one
+  # pod of a workload at a time, and only if another pod is ready and PodDisruptionBudgets allow it. The annotation
+  # redtier.io/evict-without-sidecar on a pod template overrides this value.
   evictWithoutSidecar: false
   image:
     repository: docker.io/redtier/sidecar
     # Default: the appVersion of the chart.
     tag: ""
-  # Names of Secrets by which nodes pull that image, as [{name: registry}]. Each namespace with such pods has to have them.
+  # Image pull Secrets for the sidecar image, such as [{name: registry}]. They must exist in every namespace with
+  # sidecars.
   imagePullSecrets: []
-  # Whether sidecars run as user 1001. OpenShift wants to choose the user itself: false.
+  # Whether sidecars run as user 1001. Set to false on OpenShift, which assigns the user ID.
   fixedUser: true
-  # Of each sidecar.
+  # Resource requests and limits of each sidecar.
   cpuRequest: 50m
   memoryRequest: 96Mi
   memoryLimit: 192Mi
-  # Only where the app's container has a CPU limit, too; a quota may ask for one of every container.
+  # Applied only if the app's container also has a CPU limit, because a ResourceQuota can require a limit on every
+  # container.
   cpuLimit: "1"
-  # By default the chart makes a certificate once, for ten years, and an upgrade keeps it. Tools that render the chart without asking the cluster
-  # (Argo CD, helm template) would make a new one each time: give them a Secret of type kubernetes.io/tls for the name
-  # redtier-operator.<namespace>.svc, and the certificate of its CA in Base64, or the annotation that has cert-manager add it.
-  # Pods get a renewed one after a minute or more; until then caBundle needs the certificates of both CAs.
+  # The TLS certificate of the webhook. By default the chart generates a certificate that is valid for ten years and
+  # keeps it on upgrades. Tools that render the chart without cluster access (Argo CD, helm template) would generate a
+  # new certificate each time. With these tools, set secretName to a Secret of type kubernetes.io/tls that is valid for
+  # redtier-operator.<namespace>.svc. Also set caBundle to the Base64-encoded CA certificate, or use webhookAnnotations
+  # to let cert-manager inject the CA.
+  # A renewed certificate takes a minute or more to reach the pods. If the CA changes, caBundle must contain both CAs
+  # until then.
   certificate:
     secretName: ""
     caBundle: ""
-    # Such as {cert-manager.io/inject-ca-from: redtier-system/webhook}.
+    # Annotations of the webhook configuration, such as {cert-manager.io/inject-ca-from: redtier-system/webhook}.
     webhookAnnotations: {}
-  # Networks such as 10.0.0.0/8 whose X-Forwarded-For sidecars believe; a pod's annotation redtier.io/trusted-proxies
-  # says otherwise for itself.
+  # Networks of proxies whose X-Forwarded-For header the sidecars trust, such as 10.0.0.0/8. The pod annotation
+  # redtier.io/trusted-proxies overrides this value.
   trustedProxies: []
-  # How sidecars log: Text, or Json for an object a line, as the operator does.
+  # Log format of the sidecars: Text, or Json for one JSON object per line, like the operator's log.
   logFormat: Text
 
-# Where `spec.version` of a RedisCluster is looked up: image <redisImageRepository>:<version>.
+# Image repository for RedisClusters that set spec.version. They run the image <redisImageRepository>:<version>.
 redisImageRepository: docker.io/library/redis
-# The redis_exporter of RedisClusters with spec.exporter that name no image.
+# Default redis_exporter image for RedisClusters whose spec.exporter sets no image.
 exporterImage: docker.io/oliver006/redis_exporter:v1.86.0
-# Names of Secrets by which nodes pull these images, as [{name: registry}]. Each namespace with RedisClusters has to have them.
-# Redis that runs is not restarted for them.
+# Image pull Secrets for the Redis and exporter images, such as [{name: registry}]. They must exist in every namespace
+# with RedisClusters. Changing this value does not restart running Redis pods.
 redisImagePullSecrets: []
 
-# What tells Prometheus of metrics; needs Prometheus Operator. RedisClusters ask for theirs by spec.monitoring.
+# Prometheus scrape configuration. Requires Prometheus Operator. Each RedisCluster enables its own PodMonitor in
+# spec.monitoring.
 monitoring:
-  # Whether there are PodMonitors for the operator, and for all sidecars that it has added.
+  # Whether to create PodMonitors for the operator and for all injected sidecars.
   podMonitor: false
-  # Labels of all PodMonitors, those of RedisClusters too, and of the alarms: what your Prometheus selects them by, such as {release: prometheus}.
+  # Labels that your Prometheus selects by, such as {release: prometheus}. They are added to all PodMonitors, including
+  # those of RedisClusters, and to the PrometheusRule.
   labels: {}
 
-# A PrometheusRule with alarms, each of which links to what to do; it has monitoring.labels. It needs Prometheus Operator; without that give
-# your Prometheus monitoring/alarms.yaml of this chart.
+# Alerts: a PrometheusRule with the labels in monitoring.labels. Each alert links to its runbook. Requires Prometheus
+# Operator. Without it, add monitoring/alarms.yaml from this chart to the rule files of your Prometheus.
 alarms:
   enabled: false
-  # Where people read docs/runbooks.md, as https://...
+  # URL at which you publish docs/runbooks.md, such as https://... The alerts link to this URL.
   runbooks: docs/runbooks.md
   thresholds:
-    # Of one processor; of maxMemory; of look-ups that find a key.
+    # CPU usage as a percentage of one core, memory usage as a percentage of maxMemory, and the percentage of key
+    # lookups that are hits.
     cpuPercent: 75
     memoryPercent: 90
     hitRatePercent: 80
-    # Per Redis.
+    # The following thresholds apply to each Redis node.
     clients: 10000
     slowCommandsPerMinute: 10
     evictionsPerSecond: 1
     forkSeconds: 0.5
     diskPercent: 80
-    # How long before its end.
+    # Number of days before a certificate expires.
     certificateDays: 14
 
-# Dashboards for Grafana, as ConfigMaps that its sidecar finds by their label.
+# Grafana dashboards, as ConfigMaps that the Grafana sidecar discovers by label.
 dashboards:
   enabled: false
   labels: {grafana_dashboard: "1"}
 
-# TRACE, DEBUG, INFO, WARN or ERROR; of the operator's own messages.
+# Log level of the operator's own messages: TRACE, DEBUG, INFO, WARN or ERROR.
 logLevel: INFO
 
-# The heap is what grows with the number of RedisClusters and policies; raise -Xmx and the memory limit together.
-# How much that is: docs/install.md. A variable JAVA_TOOL_OPTIONS in extraEnv takes the place of these options; Java tells of it in a
-# line of its own, which is no JSON.
+# JVM options of the operator. Heap usage grows with the number of RedisClusters and policies, so raise -Xmx and the
+# memory limit together; see docs/install.md for sizing. A JAVA_TOOL_OPTIONS variable in extraEnv replaces these
+# options. The JVM then logs one line about that variable, which is not JSON.
 javaOptions: >-
   -Xms32m -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=48m -Xss512k
   -XX:+ExitOnOutOfMemoryError
 
-# Further environment variables of the operator, as [{name: REDTIER_REDIS_READ_TIMEOUT, value: 3s}]. One that the chart sets, too, such as
-# REDTIER_LEASE_DURATION, has the value given here.
+# Additional environment variables for the operator, such as [{name: REDTIER_REDIS_READ_TIMEOUT, value: 3s}]. They
+# override variables that the chart sets, such as REDTIER_LEASE_DURATION.
 extraEnv: []
 
 resources:
@@ -131,17 +143,18 @@ resources:
   limits: {memory: 448Mi}
 
 serviceAccount:
-  # Whether the ServiceAccount is made; if not, `name` must be one that exists.
+  # Whether to create the ServiceAccount. If false, `name` must refer to an existing ServiceAccount.
   create: true
   name: redtier-operator
   annotations: {}
 
-# Of the operator's pods. Null leaves out a field or all of it; OpenShift wants to choose the user itself: {runAsUser: null}.
+# Security context of the operator pods. Set a field or the whole value to null to omit it. On OpenShift, which assigns
+# the user ID, use {runAsUser: null}.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1001
   seccompProfile: {type: RuntimeDefault}
-# The same of their container.
+# Security context of the operator container. Set a field or the whole value to null to omit it.
 containerSecurityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: redtier-sample-app
-description: The sample shop of Redtier as one would run it, with autoscaling, canary and blue/green releases
+description: The Redtier sample shop in a production-style setup, with autoscaling, canary and blue/green releases
 type: application
 version: 0.3.0-SNAPSHOT
 appVersion: 0.3.0-SNAPSHOT

@@ -1,84 +1,87 @@
-# Every value of the chart. values.schema.json refuses names and types that are not here.
+# All values of the chart. values.schema.json rejects unknown names and wrong types.
 
 image:
   repository: docker.io/redtier/sample-app
   pullPolicy: IfNotPresent
-# Names of Secrets in the release's namespace, as [{name: registry}].
+# Image pull Secrets in the release namespace, such as [{name: registry}].
 imagePullSecrets: []
 
-# Two versions of the shop can run side by side, each as a colour with its share of the requests.
-#   a canary:    --set colours.green.enabled=true,colours.green.tag=0.2.0,colours.green.weight=10,colours.blue.weight=90
-#   blue/green:  green with weight 0 first; then --set colours.green.weight=100,colours.blue.weight=0,retire=blue
-# helm rollback goes back, as long as the old colour is there.
+# Two versions of the shop can run side by side. Each version is a colour that receives a share of the requests.
+#   canary:      --set colours.green.enabled=true,colours.green.tag=0.2.0,colours.green.weight=10,colours.blue.weight=90
+#   blue/green:  enable green with weight 0; then --set colours.green.weight=100,colours.blue.weight=0,retire=blue
+# helm rollback switches back as long as the old colour is still running.
 colours:
   blue:
     enabled: true
     # Default: the appVersion of the chart.
     tag: ""
-    # Of 100 requests that come by the gateway, so many.
+    # Percentage of the gateway's requests that this colour receives.
     weight: 100
   green:
     enabled: false
     tag: ""
     weight: 0
-# The colour that requests have left. It stays for a while, to go back to, and is deleted then: set its `enabled` to false with
-# the next upgrade.
+# The colour that no longer receives requests. It keeps running for retireAfterSeconds to allow a rollback, and is then
+# deleted. Set its `enabled` to false in the next upgrade.
 retire: ""
 retireAfterSeconds: 300
 
-# The RedisCluster in the release's namespace that caches, locks and limits live in.
+# The RedisCluster in the release namespace that stores caches, locks and rate limits.
 redisCluster: shop
 database:
-  # Behind a pooling proxy such as PgBouncer with ?prepareThreshold=0, and with migrationUrl for the way past it.
+  # JDBC URL. Behind a connection pooler such as PgBouncer, append ?prepareThreshold=0 and set migrationUrl to a direct
+  # connection.
   url: jdbc:postgresql://postgres:5432/shop
   migrationUrl: ""
-  # A streaming replica, for reads that may be a moment old; without one the primary answers all.
+  # A streaming replica for reads that can be slightly stale. If empty, the primary serves all reads.
   replicaUrl: ""
   # A Secret with the keys username and password.
   secretName: postgres
 
-# The service for exchange rates; by default each pod makes some up.
+# URL of the exchange rate service. If empty, each pod generates fake rates.
 ratesUrl: ""
-# The mail server of campaigns; without one none are sent.
+# The mail server for campaigns. If host is empty, no email is sent.
 mail:
   host: ""
   port: 25
-  # Pods that send, each five mails at once.
+  # Number of mailer pods. Each pod sends five emails concurrently.
   replicas: 1
 
-# Of each colour.
+# Autoscaling of each colour.
 autoscaling:
   minReplicas: 3
-  # All pods together open 100 connections to the database, divided by the pods that two colours and the mailers can have.
+  # All pods share 100 database connections. Each pod gets 100 divided by the maximum number of pods of both colours and
+  # the mailers.
   maxReplicas: 10
   cpuPercent: 70
   memoryPercent: 80
-  # Needs an adapter that serves metrics of pods, such as prometheus-adapter. Where the cluster has none (no API
-  # custom.metrics.k8s.io) it is left out: with a metric that can't be had, nothing would ever be scaled in.
+  # Requires a custom metrics adapter such as prometheus-adapter. If the cluster does not serve the API
+  # custom.metrics.k8s.io, the chart omits this metric, because an unavailable metric would prevent every scale-in.
   requests:
     metric: http_server_requests_per_second
-    # 1000 a minute
+    # 1000 requests per minute.
     perPod: "16700m"
 
-# An HTTPRoute of the Gateway API: /api/v1, /api/v2 and /admin.
+# A Gateway API HTTPRoute for /api/v1, /api/v2 and /admin.
 gateway:
   enabled: false
-  # The Gateway, and its listener if there are several.
+  # The Gateway, and its listener if it has several.
   name: public
   namespace: ""
   listener: ""
   hostnames: []
-  # Networks of the gateway's pods, such as [10.1.0.0/16]: what they say of a client's address is believed.
+  # Networks of the gateway's pods, such as [10.1.0.0/16]. The client addresses that these pods forward are trusted.
   networks: []
-  # Another Service that answers /api/v2, such as that of another release; default: this one.
+  # A different Service for /api/v2, such as the Service of another release. Default: the Service of this release.
   v2Service: ""
-# Networks that may ask for /admin; by default nobody may.
+# Networks that can access /admin. By default no client can.
 adminNetworks: []
-# A Secret with the key password: who asks for /admin from there has to know it, too, as the user admin (HTTP Basic).
+# A Secret with the key password. Requests to /admin must also authenticate as the user admin with this password (HTTP
+# Basic).
 adminSecretName: ""
 
 resources:
   requests: {cpu: 250m, memory: 384Mi}
   limits: {memory: 512Mi}
-# More variables, as [{name: SHOP_TROUBLE_ENABLED, value: "true"}].
+# Additional environment variables, such as [{name: SHOP_TROUBLE_ENABLED, value: "true"}].
 extraEnv: []

@@ -2,7 +2,7 @@
 
 {{/* For the volumes of the pod. Takes the workload's `kind` and `name`. */}}
 {{- define "redtier-sidecar.volumes" -}}
-{{- $document := printf "%s-%s-redtier" (required "redtier-sidecar.volumes: kind is missing, such as Deployment" .kind | lower) (required "redtier-sidecar.volumes: name of the workload is missing" .name) -}}
+{{- $document := printf "%s-%s-redtier" (required "redtier-sidecar.volumes: kind is missing; set it to the workload's kind, such as Deployment" .kind | lower) (required "redtier-sidecar.volumes: name is missing; set it to the workload's name" .name) -}}
 - name: redtier-policy
   configMap: {name: {{ $document }}, optional: true}
 - name: redtier-binding
@@ -17,7 +17,7 @@
   restartPolicy: Always
   env:
     - {name: REDTIER_LISTEN_PORT, value: "15080"}
-    - {name: REDTIER_APP_PORT, value: {{ required "redtier-sidecar.container: port of the app is missing" .port | toString | quote }}}
+    - {name: REDTIER_APP_PORT, value: {{ required "redtier-sidecar.container: port is missing; set it to the port that the app listens on" .port | toString | quote }}}
     - {name: REDTIER_MANAGEMENT_PORT, value: "15901"}
     {{- with .quietToken }}
     - {name: REDTIER_QUIET_TOKEN, value: {{ . | quote }}}

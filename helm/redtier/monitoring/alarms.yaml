@@ -1,5 +1,6 @@
-# Alarms for Prometheus, as rule_files of prometheus.yml takes them; the chart makes a PrometheusRule of this file. A number with a name
-# behind it is a threshold that the chart takes from alarms.thresholds. Each alarm has its section in docs/runbooks.md.
+# Prometheus alerting rules in the format of rule_files in prometheus.yml. The chart builds a PrometheusRule from this
+# file. A number followed by a name is a threshold that the chart takes from alarms.thresholds. Each alert has a section
+# in docs/runbooks.md.
 groups:
   - name: redis
     rules:
@@ -8,8 +9,8 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: A Redis does not answer
-          description: The Redis of pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} does not answer its exporter.
+          summary: A Redis node is not responding
+          description: Redis in pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} is not responding to its exporter.
           runbook_url: docs/runbooks.md#redisdown
       - alert: RedisCpuHigh
         expr: |
@@ -18,8 +19,8 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: The thread that runs commands of Redis is busy
-          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} uses {{ $value | printf "%.0f" }} % of the one processor that can run its commands.
+          summary: CPU usage of the Redis main thread is high
+          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} uses {{ $value | printf "%.0f" }} % of the single CPU core that runs its commands.
           runbook_url: docs/runbooks.md#rediscpuhigh
       - alert: RedisMemoryHigh
         expr: |
@@ -28,11 +29,12 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The memory of Redis is nearly full
+          summary: Redis memory is nearly full
           description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} uses {{ $value | printf "%.0f" }} % of its maxMemory.
           runbook_url: docs/runbooks.md#redismemoryhigh
       - alert: RedisHitRateLow
-        # Few look-ups say nothing: queues and reports alone read 20 keys a second that often are not there. And a new cache has to fill first.
+        # Ignores low traffic, because queues and reports alone read 20 keys per second that often do not exist. A new
+        # cache also needs time to fill.
         expr: |
           100 * sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total[15m]))
             / (sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total[15m]) + rate(redis_keyspace_misses_total[15m])) > 100)
@@ -40,8 +42,8 @@ groups:
         for: 15m
         labels: {severity: info}
         annotations:
-          summary: Many look-ups find nothing in Redis
-          description: Only {{ $value | printf "%.0f" }} % of the keys that are read on RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} exist.
+          summary: The Redis hit rate is low
+          description: Only {{ $value | printf "%.0f" }} % of the key lookups on RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} are hits.
           runbook_url: docs/runbooks.md#redishitratelow
       - alert: RedisClientsHigh
         expr: |
@@ -50,15 +52,15 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A Redis has very many clients
+          summary: A Redis node has many client connections
           description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} has {{ $value }} connections.
           runbook_url: docs/runbooks.md#redisclientshigh
       - alert: RedisConnectionsRejected
         expr: increase(redis_rejected_connections_total[5m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: Redis refuses connections
-          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} has refused connections in the last five minutes, since it had maxclients of them.
+          summary: Redis is rejecting connections
+          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} rejected connections in the last five minutes because it reached maxclients.
           runbook_url: docs/runbooks.md#redisconnectionsrejected
       - alert: RedisSlowCommands
         expr: |
@@ -67,8 +69,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Slow commands hold up all clients of a Redis
-          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} adds {{ $value | printf "%.0f" }} commands a minute to its slow log.
+          summary: Slow commands are blocking the clients of a Redis node
+          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} adds {{ $value | printf "%.0f" }} commands per minute to its slow log.
           runbook_url: docs/runbooks.md#redisslowcommands
       - alert: RedisEvictions
         expr: |
@@ -77,8 +79,8 @@ groups:
         for: 15m
         labels: {severity: info}
         annotations:
-          summary: Redis removes keys for want of memory
-          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} evicts {{ $value | printf "%.0f" }} keys a second before their time.
+          summary: Redis is evicting keys because its memory is full
+          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} evicts {{ $value | printf "%.0f" }} keys per second before they expire.
           runbook_url: docs/runbooks.md#redisevictions
       - alert: RedisForkSlow
         expr: |
@@ -86,8 +88,8 @@ groups:
             > 0.5 # forkSeconds
         labels: {severity: warning}
         annotations:
-          summary: Redis stands still when it writes its data to disk
-          description: All clients of pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} had to wait for {{ $value | printf "%.2f" }} s while it began to write a snapshot or a new append-only file.
+          summary: Slow forks for persistence are blocking Redis
+          description: All clients of pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} were blocked for {{ $value | printf "%.2f" }} s while Redis forked to write a snapshot or rewrite the append-only file.
           runbook_url: docs/runbooks.md#redisforkslow
       - alert: RedisDiskFilling
         expr: |
@@ -100,8 +102,8 @@ groups:
         for: 5m
         labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: A volume of Redis is nearly full
-          description: PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} is full to {{ $value | printf "%.0f" }} %. Redis refuses writes when there is no space left.
+          summary: A Redis volume is nearly full
+          description: PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | printf "%.0f" }} % full. Redis rejects writes when there is no space left.
           runbook_url: docs/runbooks.md#redisdiskfilling
   - name: rediscluster
     rules:
@@ -110,36 +112,36 @@ groups:
         for: 3m
         labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: Clients can't write to a RedisCluster
-          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} takes no writes, or not for all keys.
+          summary: Clients cannot write to a RedisCluster
+          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} does not accept writes for some or all keys.
           runbook_url: docs/runbooks.md#redisnotwritable
       - alert: RedisSlotsUncovered
         expr: redtier_rediscluster_uncovered_slots > 0
         for: 1m
         labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: Some keys of a RedisCluster can't be used
-          description: Nobody serves {{ $value }} of the 16384 slots of RedisCluster {{ $labels.namespace }}/{{ $labels.name }}.
+          summary: Some hash slots of a RedisCluster are unavailable
+          description: No primary serves {{ $value }} of the 16384 slots of RedisCluster {{ $labels.namespace }}/{{ $labels.name }}.
           runbook_url: docs/runbooks.md#redisslotsuncovered
       - alert: RedisReplicationBroken
         expr: redtier_rediscluster_pod_ready == 0
         for: 10m
         labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: A copy of the data is missing
-          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} does not run, or is not in sync with its primary.
+          summary: A replica is down or out of sync
+          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} is not running, or is not in sync with its primary.
           runbook_url: docs/runbooks.md#redisreplicationbroken
       - alert: RedisSentinelQuorumLost
         expr: redtier_rediscluster_failover_unavailable > 0
         for: 5m
         labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: Automatic failover does not work
-          description: Too few sentinels of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} can reach the primary. If the primary fails, no replica is promoted.
+          summary: Sentinel quorum is lost, so automatic failover is unavailable
+          description: Too few sentinels of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} can reach the primary. If the primary fails, no replica will be promoted.
           runbook_url: docs/runbooks.md#redissentinelquorumlost
       - alert: RedisFailover
-        # An operator that has just taken over counts from 0, and its first figure may include a failover. One that Prometheus
-        # did not see 15 minutes ago may have counted long before that.
+        # A new leader counts from 0, and its first sample can include a failover. An operator that Prometheus did not
+        # see 15 minutes ago may have counted a failover long before that.
         expr: |
           sum by (namespace, name) (
             (redtier_rediscluster_unplanned_failovers_total unless redtier_rediscluster_unplanned_failovers_total offset 15m
@@ -148,8 +150,8 @@ groups:
           ) > 0
         labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: A primary has failed and was replaced
-          description: A primary of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} failed in the last 15 minutes, and a replica took its place. The last writes before that may be lost.
+          summary: An unplanned failover occurred
+          description: A primary of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} failed in the last 15 minutes, and a replica was promoted. The last writes before the failover may be lost.
           runbook_url: docs/runbooks.md#redisfailover
       - alert: RedisCertificateExpiring
         expr: |
@@ -158,16 +160,16 @@ groups:
         for: 5m
         labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: A certificate of a RedisCluster ends soon
-          description: A certificate of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} ends in {{ $value | printf "%.1f" }} days. Then clients refuse to connect.
+          summary: A TLS certificate of a RedisCluster expires soon
+          description: A certificate of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} expires in {{ $value | printf "%.1f" }} days. After that, clients cannot connect.
           runbook_url: docs/runbooks.md#rediscertificateexpiring
       - alert: RedisBackupOverdue
         expr: redtier_rediscluster_backup_unhealthy > 0
         for: 10m
         labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
         annotations:
-          summary: A backup is missing
-          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} has no verified backup of the last time that one was due.
+          summary: A scheduled backup is overdue
+          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} has no verified backup for its most recent scheduled time.
           runbook_url: docs/runbooks.md#redisbackupoverdue
   - name: redtier
     rules:
@@ -176,31 +178,31 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: A policy is not in force
-          description: "{{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} on RedisCluster {{ $labels.rediscluster }} is not in force in all instances, or not as it is written."
+          summary: A policy is not enforced
+          description: "{{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} on RedisCluster {{ $labels.rediscluster }} is not enforced by all instances, or the enforced version differs from its spec."
           runbook_url: docs/runbooks.md#redtierpolicynotenforced
       - alert: RedtierSidecarMissing
         expr: sum by (namespace, kind, name, rediscluster) (redtier_policy_problem{type="NotIntercepted"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Requests get past the sidecar
-          description: "Pods to which {{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} (RedisCluster {{ $labels.rediscluster }}) applies lack their sidecar, or a Service leads past it: its limits and caches do not apply to these requests."
+          summary: Requests are bypassing the sidecar
+          description: "Pods selected by {{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} (RedisCluster {{ $labels.rediscluster }}) have no sidecar, or a Service bypasses the sidecar. The policy's limits and caches do not apply to these requests."
           runbook_url: docs/runbooks.md#redtiersidecarmissing
       - alert: RedtierLimitsFailingOpen
-        # A failover takes seconds, and is no reason to wake anybody.
+        # A failover takes only seconds and should not fire this alert.
         expr: sum by (namespace, pod) (rate(redtier_limit_degraded_total[2m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: Rate limits are decided without Redis
-          description: Pod {{ $labels.pod }} in namespace {{ $labels.namespace }} does not reach the RedisCluster that counts for its rate limits. Each follows its onRedisFailure, which by default lets requests pass.
+          summary: Rate limits cannot reach Redis
+          description: Pod {{ $labels.pod }} in namespace {{ $labels.namespace }} cannot reach the RedisCluster that stores its rate limit counters. Each limit follows its onRedisFailure setting, which allows all requests by default.
           runbook_url: docs/runbooks.md#redtierlimitsfailingopen
       - alert: RedtierOperatorNotActing
         expr: absent(redtier_operator_acting == 1)
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: No operator looks after RedisClusters
-          description: No Redtier operator acts, or Prometheus does not see it. The Services of all RedisClusters with sentinels lead nowhere after the next failover, and changes and repairs wait.
+          summary: The Redtier operator has no leader
+          description: No Redtier operator pod is the leader, or Prometheus cannot scrape the leader. After the next failover, the Services of RedisClusters in Sentinel mode will not point to the new primary. Changes and repairs are on hold.
           runbook_url: docs/runbooks.md#redtieroperatornotacting

@@ -2,7 +2,7 @@
 {{- if .Values.crds.install }}
 {{- $files := .Files.Glob "crd-files/*.yml" }}
 {{- if not $files }}
-{{- fail "the chart is incomplete: crd-files/ is empty; run `./redtier crds`, or set crds.install to false if the definitions are installed already" }}
+{{- fail "the chart is incomplete: crd-files/ is empty; run `./redtier crds`, or set crds.install to false if the CRDs are already installed" }}
 {{- end }}
 {{- range $path, $content := $files }}
 {{- $crd := fromYaml (toString $content) }}

@@ -21,9 +21,9 @@ spec:
         !('redtier.io/protected' in oldObject.metadata.annotations) ||
         oldObject.metadata.annotations['redtier.io/protected'] != 'true'
       reason: Forbidden
-      message: it is protected from deletion; remove its annotation redtier.io/protected first
+      message: the RedisCluster is protected from deletion; remove its annotation redtier.io/protected first
       messageExpression: >-
-        'it is protected from deletion. To allow it: kubectl annotate rdc ' + oldObject.metadata.name +
+        'the RedisCluster is protected from deletion. To allow deletion, run: kubectl annotate rdc ' + oldObject.metadata.name +
         ' -n ' + oldObject.metadata.namespace + ' redtier.io/protected-'
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,7 +1,7 @@
 {{- with .Values.retire }}
 {{- $colour := get $.Values.colours . }}
 {{- if $colour.weight }}
-{{- fail (printf "retire: %s still gets %d of 100 requests; give them to the other colour first" . (int $colour.weight)) }}
+{{- fail (printf "retire: %s still has weight %d; move its weight to the other colour first" . (int $colour.weight)) }}
 {{- end }}
 {{- $name := printf "%s-%s" $.Release.Name . }}
 # Waits, then deletes the colour that requests have left. Going back (helm rollback) deletes this Job.

@@ -9,10 +9,10 @@
 {{- $weight := 0 }}
 {{- range include "shop.colours" . | fromYaml }}{{ $weight = add $weight .weight }}{{ end }}
 {{- if ne (int $weight) 100 }}
-{{- fail (printf "colours: the weights of those that are enabled make %d; let them make 100" (int $weight)) }}
+{{- fail (printf "colours: the weights of the enabled colours add up to %d; they must add up to 100" (int $weight)) }}
 {{- end }}
 {{- if and .Values.adminNetworks (not .Values.gateway.networks) }}
-{{- fail "adminNetworks: behind a gateway all clients have its address; name its networks in gateway.networks, too" }}
+{{- fail "adminNetworks: behind a gateway, all clients appear with the gateway's address; also set gateway.networks to the networks of the gateway" }}
 {{- end }}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

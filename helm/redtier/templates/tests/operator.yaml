@@ -40,14 +40,14 @@ spec:
               {{- if $asked }}
               # Only the webhook mounts it.
               if [ ! -d /etc/redtier/policy ]; then
-                echo "API servers get no answer from an operator. If 'kubectl -n {{ .Release.Namespace }} rollout status deployment/{{ include "redtier.name" . }}' says that there is one, let them through the firewall to port {{ include "redtier.webhookPort" . }} of its pods, or set injection.port to one that is open (10250 on private GKE clusters)."
+                echo "The API server cannot reach the operator's webhook. If 'kubectl -n {{ .Release.Namespace }} rollout status deployment/{{ include "redtier.name" . }}' reports that the operator is ready, allow the API server through the firewall to port {{ include "redtier.webhookPort" . }} of the operator pods, or set injection.port to an open port (10250 on private GKE clusters)."
                 exit 1
               fi
               {{- else }}
               # Redis' client does not understand the answer, but there is one.
               case "$(redis-cli -h {{ include "redtier.name" . }}.{{ .Release.Namespace }}.svc -p 8080 PING 2>&1)" in
                 *"Could not connect"*)
-                  echo "No operator is ready: kubectl -n {{ .Release.Namespace }} describe pods -l app.kubernetes.io/component=operator"
+                  echo "No operator pod is ready. Check the pods with: kubectl -n {{ .Release.Namespace }} describe pods -l app.kubernetes.io/component=operator"
                   exit 1
                   ;;
               esac
