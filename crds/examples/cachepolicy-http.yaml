@@ -1,6 +1,6 @@
-# Response caching by the sidecar, for an app in any language: the app's Cache-Control and Vary are respected, and ttl is the
-# longest time for which a response is served.
-# Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment hello whose pods ask for the sidecar
+# HTTP response caching by the sidecar, for an app in any language. The sidecar respects the app's Cache-Control and
+# Vary headers, and ttl is the maximum time that a response is served.
+# Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment hello whose pods request the sidecar
 # (docs/sidecar.md).
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
@@ -17,8 +17,8 @@ spec:
       negativeTtl: 10s
       storage: {maxValueSize: 256Ki, compressAbove: 4Ki}
       http: {methods: [GET, HEAD], paths: ["/api/products/*"], vary: [Accept-Language]}
-    # In the memory of each sidecar, too, and served from there while Redis is away. The same for all users, so that it does not
-    # matter that their browsers send cookies.
+    # Also kept in each sidecar's memory, and served from memory while Redis is unreachable. These responses are identical
+    # for all users, so they are cached even if browsers send cookies.
     menus:
       ttl: 10m
       nearCache: {maxEntries: 1000, ttl: 10s}

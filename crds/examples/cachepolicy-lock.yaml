@@ -1,5 +1,5 @@
-# One payment per order at a time, over all instances. The cluster must not evict (memory.policy: noeviction),
-# or a lock could vanish while it is held.
+# A distributed lock that allows one payment per order at a time, across all instances. The RedisCluster must use
+# memory.policy: noeviction, or a lock could be evicted while it is held.
 # Needs: namespace shop, RedisCluster ledger (rediscluster-persistent.yaml), Deployment payments with the library.
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy

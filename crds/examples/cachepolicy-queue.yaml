@@ -1,5 +1,5 @@
-# Work queues: jobs are tried again, and kept as dead letters with their error when that does not help. The cluster must
-# keep them: memory.policy noeviction, persistence.mode AppendOnly.
+# Work queues. Failed jobs are retried, and after the last attempt they are kept as dead letters with their error. The
+# RedisCluster must use memory.policy noeviction and persistence.mode AppendOnly so that jobs are not lost.
 # Needs: namespace shop, RedisCluster ledger (rediscluster-persistent.yaml), Deployment mailer with the library.
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
@@ -17,5 +17,5 @@ spec:
       backoff: {initial: 2s, factor: 2, max: 1m}
       visibilityTimeout: 30s
       keepCompleted: 1h
-    # Everything else by default.
+    # All other settings use their defaults.
     reports: {}

@@ -1,4 +1,4 @@
-# Caches that differ in how the source is read and written.
+# Caching strategies, which differ in how they read from and write to the source.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment account with the library.
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
@@ -11,20 +11,20 @@ spec:
     - {group: apps, kind: Deployment, name: account}
   keyPrefix: "account:"
   caches:
-    # What the application writes is cached once the database has it.
+    # Values that the application writes are cached after the database has stored them.
     profiles: {strategy: WriteThrough, ttl: 1h}
-    # Read through the cache; a change that the application makes known replaces the cached value.
+    # Reads go through the cache. A change that the application reports replaces the cached value.
     addresses: {ttl: 1h, invalidation: Update}
-    # Always warm: what is still read is loaded again in the background before it expires.
+    # Values that are still being read are reloaded in the background before they expire.
     menus: {strategy: RefreshAhead, ttl: 1h, refreshAhead: {threshold: 5m}, warmUp: {limit: 100}}
-    # The same by chance, the earlier the longer a load takes; nobody ever waits for another.
+    # Values are reloaded at a random time before they expire, earlier if loads are slow. No caller waits for another.
     offers: {ttl: 10m, stampedeProtection: {mode: Probabilistic, beta: 1.5}}
-    # Served from the memory of each process, and for ten minutes more while Redis is away.
+    # Served from the memory of each process, and for ten more minutes while Redis is unreachable.
     settings:
       ttl: 1h
       nearCache: {maxEntries: 1000, ttl: 30s}
       onRedisFailure: {mode: ServeStale, staleFor: 10m}
-    # One field can be read alone; what is large is compressed.
+    # Fields can be read individually, and large fields are compressed.
     articles: {ttl: 1h, storage: {format: Hash, compressAbove: 4Ki}}
-    # Read from replicas, which may be a moment behind: for what is read much and may be a little old.
+    # Reads go to replicas, which can lag. Use this for frequently read values that can be slightly stale.
     reviews: {ttl: 10m, readFrom: PreferReplica}

@@ -1,5 +1,6 @@
-# View counts: a put is kept in Redis at once and written to the database within seconds, 100 at a time. The cluster must
-# keep what is still to be written: memory.policy noeviction, persistence.mode AppendOnly.
+# A write-behind cache for view counts. A put is stored in Redis immediately and written to the database within seconds,
+# in batches of 100. The RedisCluster must use memory.policy noeviction and persistence.mode AppendOnly so that pending
+# changes are not lost.
 # Needs: namespace shop, RedisCluster ledger (rediscluster-persistent.yaml), Deployment statistics with the library.
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy

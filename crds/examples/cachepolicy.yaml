@@ -1,4 +1,4 @@
-# Two caches of one workload. Keys read storefront:products:{42}.
+# Two caches for one workload. Their Redis keys look like storefront:products:{42}.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
@@ -10,7 +10,7 @@ spec:
   targetRefs:
     - {group: apps, kind: Deployment, name: storefront}
   keyPrefix: "storefront:"
-  # true during an incident: every read goes to its loader, without a restart.
+  # Set to true during an incident to send every read to its loader, without a restart.
   suspend: false
   caches:
     products:
@@ -22,5 +22,5 @@ spec:
       storage: {format: Json, maxValueSize: 1Mi}
       onRedisFailure: {mode: Bypass}
       invalidation: Delete
-    # Everything else by default: one hour, stampedes averted, the database answers while Redis is away.
+    # The defaults apply: a TTL of one hour, stampede protection, and reads from the database while Redis is unreachable.
     categories: {}

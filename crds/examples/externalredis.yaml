@@ -1,4 +1,5 @@
-# Policies on a Redis that something else runs, such as ElastiCache or another chart: each app logs in by a user of its own.
+# Policies on a Redis that is managed outside Redtier, such as ElastiCache or another Helm chart. Each app gets a
+# dedicated ACL user.
 # Needs: namespace legacy, a Redis at redis.legacy.svc, Deployment billing with the library or a sidecar, and the password:
 #   kubectl create secret generic redis-login -n legacy --from-literal=password=<password>
 #   kubectl label secret redis-login -n legacy redtier.io/use=allowed

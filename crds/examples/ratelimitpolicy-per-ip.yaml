@@ -1,6 +1,7 @@
-# 2000 requests in 5 minutes for each client address; and for everyone together 10 a second to the costly report.
-# Behind an ingress all clients have its address until the sidecar trusts it: name its network in the annotation
-# redtier.io/trusted-proxies of the pod template, or in injection.trustedProxies of the operator's chart.
+# Allows 2000 requests in 5 minutes per client address, and a total of 10 requests per second to the expensive report.
+# Behind an ingress, all clients appear with the address of the ingress until the sidecar trusts it. Add the ingress
+# network to the annotation redtier.io/trusted-proxies on the pod template, or to injection.trustedProxies in the
+# operator's chart.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
@@ -10,7 +11,7 @@ metadata:
 spec:
   clusterRef: {name: cache}
   targetRefs: [{kind: Deployment, name: storefront}]
-  reportTopKeys: false          # addresses of clients are personal data: keep them out of this policy's status
+  reportTopKeys: false          # client addresses are personal data, so keep them out of this policy's status
   limits:
     per-ip:
       algorithm: FixedWindow

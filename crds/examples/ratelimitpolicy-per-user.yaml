@@ -1,4 +1,4 @@
-# 100 requests a minute for each user, of which up to 20 at once.
+# Allows 100 requests per minute for each user, with bursts of up to 20.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
@@ -15,7 +15,7 @@ spec:
       rate: {limit: 100, window: 1m, burst: 20}
       key: [{from: Header, name: X-User-Id}]
       when: {paths: ["/api/**"]}
-    # Writing costs more, and counts apart.
+    # Write requests cost more and have a separate counter.
     writes-per-user:
       algorithm: TokenBucket
       rate: {limit: 50, window: 1m, burst: 10}

@@ -1,4 +1,4 @@
-# A workload of a kind that Redtier does not know, such as an Argo Rollout: its pods are found by their labels.
+# A policy for a custom workload kind, such as an Argo Rollout. Its pods are selected by label.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Rollout checkout with pods that have the label app:
 # checkout.
 apiVersion: redtier.io/v1alpha1

@@ -1,4 +1,4 @@
-# Try a limit out: it counts and reports what it would reject, and rejects nothing.
+# Tests a limit in Shadow mode. The limit counts and reports the requests that it would reject, but allows them.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy

@@ -1,5 +1,6 @@
-# A backup now, beside those that spec.backup of the RedisCluster makes by schedule; docs/backup.md shows both, and how to restore.
-# Needs: RedisCluster shop (shop.yaml), and a volume that allows its use:
+# An on-demand backup, in addition to the scheduled backups of spec.backup in the RedisCluster. docs/backup.md describes
+# both, and how to restore.
+# Needs: RedisCluster shop (shop.yaml), and a PersistentVolumeClaim with the opt-in label:
 #   kubectl label pvc backups -n shop redtier.io/use=allowed
 apiVersion: redtier.io/v1alpha1
 kind: RedisBackup

@@ -1,5 +1,5 @@
-# Keys spread over three primaries, each with a replica: for more data or more writes than one node holds.
-# Clients must know Redis Cluster. Survives the loss of any node within seconds.
+# Shards the keys across three primaries, each with one replica, for more data or writes than one Redis node can handle.
+# Clients must support Redis Cluster. Recovers from the loss of any Redis node within seconds.
 # Needs: namespace shop, a default StorageClass, 12Gi of memory.
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
@@ -9,7 +9,7 @@ metadata:
 spec:
   mode: Cluster
   version: "8.0"
-  shards: 3 # change it at any time: slots move with their keys while clients use them
+  shards: 3 # can be changed at any time; slots and their keys are migrated online
   replicas: 1
   cluster:
     nodeTimeout: 5s

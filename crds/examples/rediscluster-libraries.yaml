@@ -1,5 +1,6 @@
-# Users for libraries that name keys and channels by themselves, with the commands that each of them sends. See docs/clients.md.
-# Needs: namespace shop, and a Secret with a password for each, which allows it by a label:
+# ACL users for libraries that choose their own key and channel names, with the commands that each library sends. See
+# docs/clients.md.
+# Needs: namespace shop, and for each user a password Secret with the opt-in label:
 #   kubectl create secret generic bullmq-redis -n shop --from-literal=password=<password>
 #   kubectl create secret generic celery-redis -n shop --from-literal=password=<password>
 #   kubectl create secret generic redisson-redis -n shop --from-literal=password=<password>
@@ -15,12 +16,12 @@ spec:
   replicas: 2
   memory:
     maxMemory: 256Mi
-    policy: noeviction                 # jobs are no cache
+    policy: noeviction                 # jobs must not be evicted
   auth:
     users:
     - name: bullmq
       passwordSecretRef: {name: bullmq-redis}
-      keys: ["bull:*"]                 # the option prefix of its queues
+      keys: ["bull:*"]                 # must match the prefix option of the queues
       commands: ["+ping", "+info", "+client|setname", "+quit", "+multi", "+exec", "+eval", "+evalsha",
         "+get", "+set", "+incr", "+del", "+exists", "+pexpire", "+pttl", "+type", "+rename",
         "+hget", "+hset", "+hdel", "+hexists", "+hgetall", "+hincrby", "+hlen", "+hmget", "+hmset",
@@ -31,7 +32,7 @@ spec:
         "+xadd", "+xread", "+xtrim"]
     - name: celery                     # as broker and as result backend, in database 0
       passwordSecretRef: {name: celery-redis}
-      keys: ["celery*", "unacked*", "_kombu.binding.*", "*.celery.pidbox*", "chord-unlock-*"]   # and your own queues
+      keys: ["celery*", "unacked*", "_kombu.binding.*", "*.celery.pidbox*", "chord-unlock-*"]   # add your own queues
       channels: ["celery-task-meta-*", "celery-taskset-meta-*", "/0.celery.pidbox", "/0.celeryev/*", "/0.celeryev/worker.*"]
       commands: ["+ping", "+select", "+client|setname", "+multi", "+exec", "+discard", "+watch", "+unwatch",
         "+eval", "+evalsha", "+script|load",
@@ -39,7 +40,7 @@ spec:
         "+hget", "+hset", "+hdel", "+llen", "+lpush", "+lrange", "+rpush", "+rpop", "+brpop", "+sadd", "+srem", "+smembers",
         "+zadd", "+zrem", "+zcount", "+zrange", "+zrevrangebyscore",
         "+publish", "+subscribe", "+unsubscribe", "+psubscribe", "+punsubscribe"]
-    - name: redisson                   # for objects whose names begin with shop:
+    - name: redisson                   # for objects whose names start with shop:
       passwordSecretRef: {name: redisson-redis}
       keys: ["shop:*", "{shop:*", "redisson_*{shop:*"]
       channels: ["shop:*", "{shop:*", "redisson_*{shop:*"]

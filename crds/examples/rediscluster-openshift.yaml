@@ -1,6 +1,6 @@
-# For OpenShift, and for whatever else your cluster asks of pods: docs/rediscluster.md.
-# What is commented out names things that your cluster has to have first, and that allow it.
-# Needs: namespace shop, and for userId a cluster that gives pods their user.
+# Pod customization for OpenShift and other clusters with pod requirements; see docs/rediscluster.md. The commented-out
+# fields refer to objects that must already exist and have the opt-in label.
+# Needs: namespace shop, and for userId a Kubernetes cluster that assigns user IDs to pods.
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:
@@ -12,7 +12,7 @@ spec:
   memory:
     maxMemory: 256Mi
   podTemplate:
-    userId: FromCluster # OpenShift gives each namespace a user of its own
+    userId: FromCluster # OpenShift assigns user IDs per namespace
     metadata:
       labels: {example.com/team: shop}
       annotations: {example.com/cost-center: "4711"}
@@ -23,12 +23,12 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
       containers:
-        - name: redis # the container that Redtier makes
+        - name: redis # the container that Redtier creates
           env:
             - {name: TZ, value: Asia/Seoul}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
-        # - name: report # one more
+        # - name: report # an additional container
         #   image: registry.example.com/report:1.2
         #   env:
         #     - name: REDIS_USER

@@ -1,5 +1,6 @@
-# One primary, two replicas, three sentinels: survives the loss of any node within seconds.
-# Evicts the least recently used keys when it is full: for caches and rate limits. Locks need noeviction, see shop.yaml.
+# High availability with one primary, two replicas and three sentinels. Recovers from the loss of any Redis node within
+# seconds. Evicts the least recently used keys when memory is full, which suits caches and rate limits. Locks require
+# noeviction; see shop.yaml.
 # Needs: namespace shop, 6Gi of memory.
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
@@ -29,4 +30,4 @@ spec:
     hash-max-listpack-value: "64"
     slowlog-log-slower-than: "10000"
     slowlog-max-len: "128"
-  exporter: {enabled: true} # metrics for Prometheus: docs/metrics.md
+  exporter: {enabled: true} # Prometheus metrics; see docs/metrics.md

@@ -1,4 +1,4 @@
-# One tier for many teams: policies of every namespace with the label redtier.io/tier: shared may use it.
+# One RedisCluster shared by many teams. Policies in every namespace with the label redtier.io/tier: shared can use it.
 # Needs: namespaces platform and trading, the latter with the label redtier.io/tier: shared, Deployment quotes with the library,
 # 15Gi of memory.
 apiVersion: redtier.io/v1alpha1
@@ -19,7 +19,7 @@ spec:
         matchLabels:
           redtier.io/tier: shared
 ---
-# A policy in such a namespace names the tier with its namespace.
+# A policy in such a namespace references the RedisCluster by name and namespace.
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# One Redis, no failover: for development, or for data that may be lost.
+# A single Redis node without failover, for development or for data that you can afford to lose.
 # Needs: namespace dev.
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster

@@ -1,6 +1,6 @@
-# Users of Redis beside the default one, each with the rights that it needs. They are on every node, also after a
-# failover or a restart; a change is in force within seconds. Who else there is: docs/acl.md.
-# Needs: namespace shop, and Secrets with the passwords, which allow it by a label:
+# ACL users in addition to the default user, each with only the permissions that it needs. They exist on every Redis
+# node, also after a failover or restart, and changes take effect within seconds. docs/acl.md lists the other users.
+# Needs: namespace shop, and password Secrets with the opt-in label:
 #   kubectl create secret generic reports-redis -n shop --from-literal=password=<password>
 #   kubectl create secret generic importer-redis -n shop --from-literal=password=<password>
 #   kubectl label secret reports-redis importer-redis -n shop redtier.io/use=allowed
@@ -17,11 +17,11 @@ spec:
     maxMemory: 256Mi
   auth:
     users:
-    - name: reports                    # reads what the shop writes, and nothing else
+    - name: reports                    # read-only access to the shop's keys
       passwordSecretRef: {name: reports-redis, key: password}
       commands: ["+@read", "+@connection", "-@dangerous"]
       keys: ["%R~orders:*"]
-    - name: importer                   # writes under its own prefix and tells of it
+    - name: importer                   # writes under its own prefix and publishes notifications
       passwordSecretRef: {name: importer-redis}
       commands: ["+@read", "+@write", "+@connection", "+publish", "-@dangerous"]
       keys: ["import:*"]

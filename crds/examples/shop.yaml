@@ -1,4 +1,4 @@
-# All of it together, as in the demo: a tier, the cache and the lock of a workload, and its rate limit.
+# A complete example, as in the demo: a RedisCluster, and a cache, a lock and a rate limit for one workload.
 # Needs: namespace shop, Deployment catalog with the library.
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
@@ -11,7 +11,7 @@ spec:
   replicas: 2
   memory:
     maxMemory: 64Mi
-    policy: noeviction   # the payment lock below needs it: a lock that is evicted while held protects nothing
+    policy: noeviction   # required by the payment lock below, which must not be evicted while it is held
 ---
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
