@@ -61,19 +61,19 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: What the CachePolicy should do.
+            description: The desired state of the CachePolicy.
             properties:
               caches:
                 additionalProperties:
                   properties:
                     clusterRef:
-                      description: 'RedisCluster of this cache. Default: the policy''s
-                        clusterRef.'
+                      description: 'The RedisCluster that stores this cache. Default:
+                        the policy''s clusterRef.'
                       properties:
                         kind:
-                          description: 'RedisCluster: one that the operator runs;
-                            ExternalRedis: one that something else runs. Default:
-                            RedisCluster.'
+                          description: 'RedisCluster: a Redis that the operator manages.
+                            ExternalRedis: a Redis that is managed outside Redtier.
+                            Default: RedisCluster.'
                           enum:
                           - ExternalRedis
                           - RedisCluster
@@ -84,35 +84,38 @@ spec:
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name alone, as kubectl get shows it:
-                              in lower case, without kind, namespace and blanks'
+                          - message: 'use only the name, as kubectl get shows it:
+                              in lower case, without kind, namespace or spaces'
                             rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         namespace:
                           description: 'Namespace of the RedisCluster or ExternalRedis.
-                            Default: the policy''s own namespace. Another namespace
-                            needs its access.allowedNamespaces to admit this one.'
+                            A resource in another namespace must allow the policy''s
+                            namespace in access.allowedNamespaces. Default: the namespace
+                            of the policy.'
                           maxLength: 63
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name alone, as kubectl get shows it:
-                              in lower case, without kind, namespace and blanks'
+                          - message: 'use only the name, as kubectl get shows it:
+                              in lower case, without kind, namespace or spaces'
                             rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                       required:
                       - name
                       type: object
                     http:
-                      description: 'Responses of the app that the sidecar caches here,
-                        within what their Cache-Control allows. Default: none.'
+                      description: 'The HTTP responses that the sidecar stores in
+                        this cache, as far as their Cache-Control header allows. Default:
+                        none.'
                       properties:
                         cacheMode:
                           description: 'Which responses are cached. OriginHeaders:
-                            those that the app''s headers mark as cacheable, by public,
-                            s-maxage, max-age or Expires. Anonymous: also others,
-                            if the request has no cookie and no other credentials.
-                            All: also others whoever asks, so that each page has to
-                            be the same for all users; answers to requests with Authorization
-                            only where the app allows it. Default: Anonymous.'
+                            only responses that the app marks as cacheable with public,
+                            s-maxage, max-age or Expires. Anonymous: also unmarked
+                            responses, if the request has no cookie or other credentials.
+                            All: also unmarked responses for any client, so each page
+                            must be identical for all users; responses to requests
+                            with an Authorization header are cached only if the app
+                            allows it. Default: Anonymous.'
                           enum:
                           - All
                           - Anonymous
@@ -122,8 +125,8 @@ spec:
                           default:
                           - GET
                           - HEAD
-                          description: 'Requests that are answered from the cache:
-                            GET, and HEAD if it is named, too. Default: GET and HEAD.'
+                          description: 'HTTP methods that are served from the cache:
+                            GET, and HEAD if it is listed. Default: GET and HEAD.'
                           items:
                             enum:
                             - DELETE
@@ -138,14 +141,14 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-validations:
-                          - message: 'only GET and HEAD can be answered from a cache;
-                              write methods: [GET] or [GET, HEAD]'
+                          - message: 'only GET and HEAD can be served from a cache;
+                              set methods: [GET] or [GET, HEAD]'
                             rule: self.all(m, m in ['GET', 'HEAD']) && self.exists(m,
                               m == 'GET')
                         paths:
-                          description: Path patterns of what is cached; * is any text
-                            within a segment, ** any number of segments, for example
-                            "/api/products/*".
+                          description: Path patterns of the requests to cache, for
+                            example "/api/products/*". * matches any text within a
+                            segment, and ** matches any number of segments.
                           items:
                             maxLength: 256
                             type: string
@@ -153,13 +156,14 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-validations:
-                          - message: write paths from the root, for example "/api/products/*"
+                          - message: paths must start with /, for example "/api/products/*"
                             messageExpression: self.filter(p, !p.startsWith('/'))[0]
-                              + ' is not a path from the root; write for example /api/products/*'
+                              + ' does not start with /; use an absolute path, such
+                              as /api/products/*'
                             rule: self.all(p, p.startsWith('/'))
                         vary:
-                          description: 'Request headers by whose values responses
-                            differ, besides those that the app names in its Vary header.
+                          description: 'Request headers that are part of the cache
+                            key, in addition to the headers in the app''s Vary header.
                             Default: none.'
                           items:
                             maxLength: 64
@@ -169,121 +173,122 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-validations:
-                          - message: write names of headers, for example Accept-Language
+                          - message: use valid header names, for example Accept-Language
                             messageExpression: self.filter(h, !h.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$'))[0]
-                              + ' is not the name of a header; write for example Accept-Language'
+                              + ' is not a valid header name; use a name such as Accept-Language'
                             rule: self.all(h, h.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$'))
                       required:
                       - paths
                       type: object
                     invalidation:
-                      description: 'Delete: a change deletes the cached value and
-                        the next read loads it; Update: the new value is cached. Default:
-                        Delete, or Update where strategy is WriteThrough, which allows
-                        no other.'
+                      description: 'Delete: a change deletes the cached value, and
+                        the next read loads it. Update: the new value is cached. Default:
+                        Delete, or Update with strategy WriteThrough, which allows
+                        only Update.'
                       enum:
                       - Delete
                       - Update
                       type: string
                     nearCache:
-                      description: 'Values kept in the memory of each process, which
-                        is told of changes through Redis. Default: none.'
+                      description: 'An in-memory cache in each process. Invalidations
+                        reach it through Redis. Default: none.'
                       properties:
                         enabled:
                           default: true
-                          description: 'Whether there is one; nearCache: {} is enough.
-                            Default: true.'
+                          description: 'Whether the near cache is enabled. nearCache:
+                            {} is enough to enable it. Default: true.'
                           type: boolean
                         maxEntries:
                           default: 10000
-                          description: 'How many values each process keeps. Default:
-                            10000.'
+                          description: 'Maximum number of values that each process
+                            keeps. Default: 10000.'
                           maximum: 1.0E7
                           minimum: 1.0
                           type: integer
                         ttl:
                           default: 30s
-                          description: 'Longest time for which a process serves a
-                            value without asking Redis. A change is told to every
-                            process at once; this bounds what a lost message can do.
-                            Default: 30s.'
+                          description: 'Maximum time that a process serves a value
+                            without reading from Redis. Changes are sent to every
+                            process immediately; this TTL limits staleness if such
+                            a message is lost. Default: 30s.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration greater than zero, such as 500ms,
+                          - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       type: object
                     negativeTtl:
-                      description: 'Time for which "there is no such value" is kept.
-                        Default: it is not kept.'
+                      description: 'How long the absence of a value is cached (negative
+                        caching). Default: absent values are not cached.'
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
                       x-kubernetes-validations:
-                      - message: write a duration of at least 100ms, such as 500ms,
+                      - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     onRedisFailure:
                       default: {}
-                      description: What the cache does while Redis cannot be reached.
+                      description: How the cache behaves while Redis is unreachable.
                       properties:
                         mode:
                           default: Bypass
-                          description: 'Bypass: load from the source, nothing is cached;
-                            ServeStale: serve what the near cache still has, else
-                            as Bypass; Fail: the call fails. Default: Bypass.'
+                          description: 'Bypass: values are loaded from the source
+                            and not cached. ServeStale: values still in the near cache
+                            are served, and other reads behave as in Bypass. Fail:
+                            the call fails. Default: Bypass.'
                           enum:
                           - Bypass
                           - Fail
                           - ServeStale
                           type: string
                         staleFor:
-                          description: 'ServeStale only: how long after nearCache.ttl
-                            a value is still served while Redis cannot be reached.
+                          description: 'How long after nearCache.ttl a value is still
+                            served while Redis is unreachable. Applies only to ServeStale.
                             Default: 10m.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration of at least 100ms, such as 500ms,
+                          - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .staleFor
-                        message: 'staleFor is only for mode ServeStale; leave it out,
-                          or write mode: ServeStale'
+                        message: 'staleFor applies only to mode ServeStale; remove
+                          staleFor, or set mode: ServeStale'
                         rule: '!has(self.staleFor) || self.mode == ''ServeStale'''
                     readFrom:
                       default: Primary
-                      description: 'Primary: the primary answers reads; PreferReplica:
-                        a replica does if one is less than about 5 s behind the primary,
-                        so that a read may return what was cached a moment ago, also
-                        after a change or an invalidation. What is missing there is
-                        looked up and loaded at the primary; locks, limits and queues
-                        always use the primary. Default: Primary.'
+                      description: 'Primary: reads go to the primary. PreferReplica:
+                        reads go to a replica that lags less than about 5 s behind
+                        the primary, so a read can return a stale value, even after
+                        an update or invalidation. On a miss at the replica, the value
+                        is looked up and loaded through the primary. Locks, rate limits
+                        and queues always use the primary. Default: Primary.'
                       enum:
                       - PreferReplica
                       - Primary
                       type: string
                     refreshAhead:
-                      description: When values are loaded again before they expire;
-                        for strategy RefreshAhead, which needs it.
+                      description: When values are reloaded before they expire. Required
+                        for strategy RefreshAhead.
                       properties:
                         threshold:
-                          description: A value that is read with this much of its
-                            ttl left, or less, is loaded again in the background while
-                            it is still served; at most half of ttl, for example 5m.
+                          description: If a value is read when its remaining TTL is
+                            at most this threshold, the value is served and reloaded
+                            in the background. At most half of ttl, for example 5m.
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration greater than zero, such as 500ms,
+                          - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
@@ -292,49 +297,51 @@ spec:
                       type: object
                     stampedeProtection:
                       default: {}
-                      description: What keeps many callers from loading one missing
-                        value at once.
+                      description: Protection against many callers loading the same
+                        missing value simultaneously (cache stampede).
                       properties:
                         beta:
-                          description: 'Probabilistic only: how eagerly values are
-                            loaded before they expire; with 1 about as long before
-                            as a load takes, with 2 twice as long. Above 0, at most
-                            100. Default: 1.'
+                          description: 'How early values are reloaded before they
+                            expire: with 1, about one load duration earlier; with
+                            2, twice that. Greater than 0 and at most 100. Applies
+                            only to Probabilistic. Default: 1.'
                           maximum: 100.0
                           type: number
                           x-kubernetes-validations:
-                          - message: write a number above 0, such as 1 or 0.5
+                          - message: use a number above 0, such as 1 or 0.5
                             rule: self > 0.0
                         lease:
                           default: 10s
-                          description: 'Time after which the lock of a loader that
-                            died is free again. Default: 10s.'
+                          description: 'Time after which the lock of a failed loader
+                            expires. Default: 10s.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration of at least 100ms, such as 500ms,
+                          - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                         maxWait:
                           default: 2s
-                          description: 'Longest time that a caller waits for the loader
-                            before it loads itself; at most lease. Default: 2s.'
+                          description: 'Maximum time that a caller waits for another
+                            caller''s load before it loads the value itself. Must
+                            be at most lease. Default: 2s.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration such as 0s, 500ms, 10s, 5m or
+                          - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                         mode:
                           default: Lock
-                          description: 'Lock: one caller loads, the others wait and
-                            read again; Probabilistic: values are loaded again before
-                            they expire, at random times that come the earlier the
-                            longer a load takes, and every caller that misses loads;
-                            None: every caller that misses loads. Default: Lock.'
+                          description: 'Lock: one caller loads the value while the
+                            others wait and then read again. Probabilistic: values
+                            are reloaded at a random time before they expire, earlier
+                            if loads are slow; on a miss, every caller loads the value.
+                            None: on a miss, every caller loads the value. Default:
+                            Lock.'
                           enum:
                           - Lock
                           - None
@@ -345,64 +352,67 @@ spec:
                       - fieldPath: .maxWait
                         message: maxWait must be at most lease
                         messageExpression: '''maxWait '' + self.maxWait + '' is longer
-                          than lease '' + self.lease + ''; nobody needs to wait longer
-                          than the lock can be held: write at most '' + self.lease'
+                          than lease '' + self.lease + ''; the lock is never held
+                          that long, so set maxWait to at most '' + self.lease'
                         rule: '!has(self.lease) || !has(self.maxWait) || !self.lease.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
                           || !self.maxWait.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
                           || duration(self.maxWait) <= duration(self.lease)'
                       - fieldPath: .beta
-                        message: 'beta is only for mode Probabilistic; leave it out,
-                          or write mode: Probabilistic'
+                        message: 'beta applies only to mode Probabilistic; remove
+                          beta, or set mode: Probabilistic'
                         rule: '!has(self.beta) || self.mode == ''Probabilistic'''
                     storage:
                       default: {}
                       description: How values are stored.
                       properties:
                         compressAbove:
-                          description: 'Values (fields, where format is Hash) larger
-                            than this are compressed with gzip; in bytes as "4096",
-                            4Ki or 1Mi. Default: none is compressed.'
+                          description: 'Values larger than this size are compressed
+                            with gzip. With format Hash, the size applies to each
+                            field. The size is in bytes, such as "4096", 4Ki or 1Mi.
+                            Default: no compression.'
                           maxLength: 20
                           pattern: ^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a size in bytes greater than zero, such
-                              as "65536", 64Ki or 1Mi
+                          - message: use a size in bytes greater than zero, such as
+                              "65536", 64Ki or 1Mi
                             rule: self.matches('^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$')
                               && quantity(self).isGreaterThan(quantity('0'))
                         format:
                           default: Json
-                          description: 'Json: a string that holds JSON; Hash: a hash
-                            with a field for each property of the value, of which
-                            one can be read alone. Default: Json.'
+                          description: 'Json: a Redis string that contains JSON. Hash:
+                            a Redis hash with one field per property of the value,
+                            so that properties can be read individually. Default:
+                            Json.'
                           enum:
                           - Hash
                           - Json
                           type: string
                         maxValueSize:
                           default: 1Mi
-                          description: 'Largest value that is cached, in bytes as
-                            "65536", 64Ki or 1Mi; larger ones are served but not cached.
-                            Default: 1Mi.'
+                          description: 'Maximum size of a cached value in bytes, such
+                            as "65536", 64Ki or 1Mi. Larger values are served but
+                            not cached. Default: 1Mi.'
                           maxLength: 20
                           pattern: ^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a size of at least 64 bytes, such as "65536",
+                          - message: use a size of at least 64 bytes, such as "65536",
                               64Ki or 1Mi
                             rule: self.matches('^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$')
                               && !quantity(self).isLessThan(quantity('64'))
                       type: object
                     strategy:
                       default: CacheAside
-                      description: 'CacheAside: read the cache, on a miss load and
-                        store; WriteThrough: the same, and the application''s changes
-                        are written to the source and then cached; RefreshAhead: as
-                        CacheAside, and a value that is read shortly before it expires
-                        is loaded again in the background; WriteBehind: as CacheAside,
-                        and a put is kept in Redis and written to the source later,
-                        which needs a RedisCluster with memory.policy noeviction and
-                        persistence.mode AppendOnly. Default: CacheAside.'
+                      description: 'CacheAside: read from the cache; on a miss, load
+                        the value and store it. WriteThrough: like CacheAside, and
+                        the application''s changes are written to the source and then
+                        cached. RefreshAhead: like CacheAside, and a value that is
+                        read shortly before it expires is reloaded in the background.
+                        WriteBehind: like CacheAside, and a put is stored in Redis
+                        and written to the source later. WriteBehind requires a RedisCluster
+                        with memory.policy noeviction and persistence.mode AppendOnly.
+                        Default: CacheAside.'
                       enum:
                       - CacheAside
                       - RefreshAhead
@@ -411,77 +421,81 @@ spec:
                       type: string
                     ttl:
                       default: 1h
-                      description: 'Time for which a value is kept. Default: 1h.'
+                      description: 'Time to live (TTL) of a cached value. Default:
+                        1h.'
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
                       x-kubernetes-validations:
-                      - message: write a duration of at least 100ms, such as 500ms,
+                      - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     ttlJitterPercent:
                       default: 10
-                      description: 'Share by which ttl is shortened at random, in
-                        percent, so that values stored together do not expire together.
-                        Default: 10.'
+                      description: 'Maximum percentage by which ttl is randomly shortened,
+                        so that values stored together do not expire together. Default:
+                        10.'
                       maximum: 50.0
                       minimum: 0.0
                       type: integer
                     warmUp:
-                      description: 'Values that one process loads when the application
-                        starts, if the application says which. Default: none.'
+                      description: 'Preloads values when the application starts. One
+                        process loads the keys that the application provides. Default:
+                        none.'
                       properties:
                         enabled:
                           default: true
-                          description: 'Whether there are any; warmUp: {} is enough.
-                            Default: true.'
+                          description: 'Whether warm-up is enabled. warmUp: {} is
+                            enough to enable it. Default: true.'
                           type: boolean
                         limit:
                           default: 100
-                          description: 'How many values; the application says which.
-                            Default: 100.'
+                          description: 'Maximum number of values to preload. The application
+                            provides the keys. Default: 100.'
                           maximum: 100000.0
                           minimum: 1.0
                           type: integer
                       type: object
                     writeBehind:
-                      description: 'How changes are written later, with strategy WriteBehind.
-                        Default: see its fields.'
+                      description: 'How changes are flushed to the source with strategy
+                        WriteBehind. Default: the defaults of the nested fields.'
                       properties:
                         batchSize:
                           default: 100
-                          description: 'Number of changes that are written at once,
-                            and that are written sooner than flushInterval when so
-                            many of one partition wait. Default: 100.'
+                          description: 'Number of changes written per batch. A partition
+                            is flushed before flushInterval when this many of its
+                            changes are pending. Default: 100.'
                           maximum: 10000.0
                           minimum: 1.0
                           type: integer
                         flushInterval:
                           default: 5s
-                          description: 'Time for which a change waits at most, while
-                            the origin keeps up. Default: 5s.'
+                          description: 'Maximum time that a change waits before it
+                            is flushed, as long as the source keeps up. Default: 5s.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration greater than zero, such as 500ms,
+                          - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                         maxAttempts:
                           default: 5
-                          description: 'Number of attempts after which a change that
-                            fails while others can be written is a dead letter, kept
-                            with its error. Default: 5.'
+                          description: 'Number of attempts after which a change becomes
+                            a dead letter and is kept with its error. Only attempts
+                            that fail while other changes succeed are counted. Default:
+                            5.'
                           maximum: 100.0
                           minimum: 1.0
                           type: integer
                         maxPending:
                           default: 100000
-                          description: 'Number of waiting changes from which on further
-                            ones are refused; an eighth of it counts for each of the
-                            eight partitions of the keys. Default: 100000.'
+                          description: 'Number of pending changes at which further
+                            changes are rejected. Keys are divided into eight partitions,
+                            and each partition can hold an eighth of this number.
+                            Default: 100000.'
                           maximum: 1.0E7
                           minimum: 1.0
                           type: integer
@@ -489,69 +503,70 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .invalidation
-                    message: 'strategy WriteThrough caches what it writes, so invalidation
-                      cannot be Delete; leave invalidation out, or write strategy:
-                      CacheAside'
+                    message: 'strategy WriteThrough caches the values that it writes,
+                      so invalidation cannot be Delete; remove invalidation, or set
+                      strategy: CacheAside'
                     rule: self.strategy != 'WriteThrough' || !has(self.invalidation)
                       || self.invalidation == 'Update'
                   - fieldPath: .strategy
-                    message: 'strategy RefreshAhead needs refreshAhead.threshold;
-                      write for example refreshAhead: {threshold: 5m}'
+                    message: 'strategy RefreshAhead requires refreshAhead.threshold;
+                      set it, for example refreshAhead: {threshold: 5m}'
                     rule: self.strategy != 'RefreshAhead' || has(self.refreshAhead)
                   - fieldPath: .refreshAhead
-                    message: 'refreshAhead is only for strategy RefreshAhead; leave
-                      it out, or write strategy: RefreshAhead'
+                    message: 'refreshAhead applies only to strategy RefreshAhead;
+                      remove refreshAhead, or set strategy: RefreshAhead'
                     rule: '!has(self.refreshAhead) || self.strategy == ''RefreshAhead'''
                   - fieldPath: .refreshAhead.threshold
                     message: refreshAhead.threshold must be at most half of ttl
                     messageExpression: '''threshold '' + self.refreshAhead.threshold
                       + '' is more than half of ttl '' + self.ttl + '', so values
-                      would be loaded all the time; write at most half of ttl'''
+                      would be reloaded constantly; use at most half of ttl'''
                     rule: '!has(self.refreshAhead) || !self.refreshAhead.threshold.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
                       || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.refreshAhead.threshold)
                       + duration(self.refreshAhead.threshold) <= duration(self.ttl)'
                   - fieldPath: .onRedisFailure.mode
-                    message: 'mode ServeStale serves what the near cache holds, and
-                      there is none; write nearCache: {enabled: true}, or mode: Bypass'
+                    message: 'mode ServeStale serves values from the near cache, which
+                      is not enabled; set nearCache: {enabled: true}, or mode: Bypass'
                     rule: self.onRedisFailure.mode != 'ServeStale' || (has(self.nearCache)
                       && self.nearCache.enabled)
                   - fieldPath: .writeBehind
-                    message: 'writeBehind has no effect with this strategy; remove
-                      it, or write strategy: WriteBehind'
+                    message: 'writeBehind applies only to strategy WriteBehind; remove
+                      writeBehind, or set strategy: WriteBehind'
                     rule: '!has(self.writeBehind) || (has(self.strategy) && self.strategy
                       == ''WriteBehind'')'
                   - fieldPath: .readFrom
-                    message: 'the nearCache would keep old values that a replica still
-                      has after a change; write readFrom: Primary, or remove nearCache'
+                    message: 'nearCache would keep stale values read from a lagging
+                      replica; set readFrom: Primary, or remove nearCache'
                     rule: '!has(self.readFrom) || self.readFrom != ''PreferReplica''
                       || !has(self.nearCache) || !self.nearCache.enabled'
                   - fieldPath: .http
-                    message: 'http caches responses, which nobody writes, so this
-                      strategy has no meaning for it; write strategy: CacheAside or
-                      RefreshAhead, or leave http out'
+                    message: 'http caches responses, which the app never writes, so
+                      write strategies do not apply; set strategy: CacheAside or RefreshAhead,
+                      or remove http'
                     rule: '!has(self.http) || self.strategy in [''CacheAside'', ''RefreshAhead'']'
                   - fieldPath: .storage.format
-                    message: 'http caches responses, which have no fields to be read
-                      alone; write storage: {format: Json}'
+                    message: 'http caches whole responses, which cannot be stored
+                      as a Hash; set storage: {format: Json}'
                     rule: '!has(self.http) || self.storage.format == ''Json'''
                 description: 'Caches by name. The name is part of the Redis key: <keyPrefix><cache>:{<key>}.
                   Default: none.'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: names are at most 63 lower-case letters, digits and '-',
-                    for example products
-                  messageExpression: '''not a name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
-                    + ''; write at most 63 lower-case letters, digits and \''-\'',
-                    for example products'''
+                - message: cache names must be at most 63 lower-case letters, digits
+                    and '-', for example products
+                  messageExpression: '''invalid cache name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
+                    + ''; use at most 63 lower-case letters, digits and \''-\'', for
+                    example products'''
                   rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
               clusterRef:
-                description: RedisCluster that holds the data; a cache, a lock or
-                  a queue may name another.
+                description: The RedisCluster that stores the data. Each cache, lock
+                  and queue can override this reference.
                 properties:
                   kind:
-                    description: 'RedisCluster: one that the operator runs; ExternalRedis:
-                      one that something else runs. Default: RedisCluster.'
+                    description: 'RedisCluster: a Redis that the operator manages.
+                      ExternalRedis: a Redis that is managed outside Redtier. Default:
+                      RedisCluster.'
                     enum:
                     - ExternalRedis
                     - RedisCluster
@@ -562,52 +577,52 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                   namespace:
                     description: 'Namespace of the RedisCluster or ExternalRedis.
-                      Default: the policy''s own namespace. Another namespace needs
-                      its access.allowedNamespaces to admit this one.'
+                      A resource in another namespace must allow the policy''s namespace
+                      in access.allowedNamespaces. Default: the namespace of the policy.'
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                 required:
                 - name
                 type: object
               keyPrefix:
-                description: 'Start of every Redis key of this policy, for example
-                  "catalog:"; no prefix of another policy on the same cluster may
-                  lie inside it. Letters, digits and . _ - / : only, ending with a
-                  colon.'
+                description: 'Prefix of every Redis key of this policy, for example
+                  "catalog:". It must not overlap the prefix of another policy on
+                  the same RedisCluster. It can contain only letters, digits and .
+                  _ - / : and must end with a colon.'
                 maxLength: 64
                 minLength: 2
                 type: string
                 x-kubernetes-validations:
-                - message: 'keyPrefix must end with '':'' and hold letters, digits
-                    and . _ - / : only; write for example "catalog:"'
-                  messageExpression: '''keyPrefix must end with \'':\'' and hold letters,
-                    digits and . _ - / : only (it becomes a Redis ACL pattern); write
-                    for example "catalog:"'''
+                - message: 'keyPrefix must end with '':'' and contain letters, digits
+                    and . _ - / : only; use for example "catalog:"'
+                  messageExpression: '''keyPrefix must end with \'':\'' and contain
+                    letters, digits and . _ - / : only (it becomes a Redis ACL pattern);
+                    use for example "catalog:"'''
                   rule: self.matches('^[A-Za-z0-9._:/-]+:$')
-                - message: 'rl: and redtier: are kept for rate limits and policy documents;
-                    write for example "catalog:"'
+                - message: 'the prefixes rl: and redtier: are reserved for rate limits
+                    and policy documents; use another prefix, such as "catalog:"'
                   rule: '!self.startsWith(''rl:'') && !self.startsWith(''redtier:'')'
               locks:
                 additionalProperties:
                   properties:
                     clusterRef:
-                      description: 'RedisCluster of this lock. Default: the policy''s
-                        clusterRef.'
+                      description: 'The RedisCluster that stores this lock. Default:
+                        the policy''s clusterRef.'
                       properties:
                         kind:
-                          description: 'RedisCluster: one that the operator runs;
-                            ExternalRedis: one that something else runs. Default:
-                            RedisCluster.'
+                          description: 'RedisCluster: a Redis that the operator manages.
+                            ExternalRedis: a Redis that is managed outside Redtier.
+                            Default: RedisCluster.'
                           enum:
                           - ExternalRedis
                           - RedisCluster
@@ -618,113 +633,116 @@ spec:
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name alone, as kubectl get shows it:
-                              in lower case, without kind, namespace and blanks'
+                          - message: 'use only the name, as kubectl get shows it:
+                              in lower case, without kind, namespace or spaces'
                             rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         namespace:
                           description: 'Namespace of the RedisCluster or ExternalRedis.
-                            Default: the policy''s own namespace. Another namespace
-                            needs its access.allowedNamespaces to admit this one.'
+                            A resource in another namespace must allow the policy''s
+                            namespace in access.allowedNamespaces. Default: the namespace
+                            of the policy.'
                           maxLength: 63
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name alone, as kubectl get shows it:
-                              in lower case, without kind, namespace and blanks'
+                          - message: 'use only the name, as kubectl get shows it:
+                              in lower case, without kind, namespace or spaces'
                             rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                       required:
                       - name
                       type: object
                     fencing:
                       default: false
-                      description: 'Whether each owner gets a number larger than that
-                        of every owner before, for stores that can refuse late writers.
-                        Default: false.'
+                      description: 'Whether each owner gets a fencing token: a number
+                        greater than that of every previous owner. A data store can
+                        use the token to reject writes from a previous owner. Default:
+                        false.'
                       type: boolean
                     lease:
                       default: 10s
-                      description: 'Time after which the lock is free again when its
-                        owner died without releasing it; at least 100ms. Default:
-                        10s.'
+                      description: 'Time after which the lock expires if its owner
+                        fails without releasing it. At least 100ms. Default: 10s.'
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
                       x-kubernetes-validations:
-                      - message: write a duration of at least 100ms, such as 500ms,
+                      - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     maxWait:
                       default: 0s
-                      description: 'Longest time that a caller waits for the lock;
-                        0s: not at all. Default: 0s.'
+                      description: 'Maximum time that a caller waits for the lock.
+                        With 0s, the caller does not wait. Default: 0s.'
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
                       x-kubernetes-validations:
-                      - message: write a duration such as 0s, 500ms, 10s, 5m or 1h30m
+                      - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     minReplicasAcked:
                       default: 0
-                      description: 'Number of replicas that must have the lock before
-                        its owner has it, at most those of the RedisCluster; the more,
-                        the less likely is a second owner after a crash of the primary,
-                        and without that many replicas nobody gets the lock. Default:
-                        0.'
+                      description: 'Number of replicas that must acknowledge the lock
+                        before it is granted, at most the number of replicas of the
+                        RedisCluster. A higher number makes a second owner after a
+                        primary crash less likely. While fewer replicas are available,
+                        the lock cannot be acquired. Default: 0.'
                       maximum: 15.0
                       minimum: 0.0
                       type: integer
                     renew:
                       default: true
-                      description: 'Whether the lease is renewed while the owner lives.
-                        Default: true.'
+                      description: 'Whether the lease is renewed automatically while
+                        the owner is running. Default: true.'
                       type: boolean
                   type: object
-                description: 'Locks by name. A lock needs a RedisCluster with memory.policy
+                description: 'Locks by name. A lock requires a RedisCluster with memory.policy
                   noeviction. Default: none.'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: names are at most 63 lower-case letters, digits and '-',
-                    for example payment
-                  messageExpression: '''not a name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
-                    + ''; write at most 63 lower-case letters, digits and \''-\'',
-                    for example payment'''
+                - message: lock names must be at most 63 lower-case letters, digits
+                    and '-', for example payment
+                  messageExpression: '''invalid lock name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
+                    + ''; use at most 63 lower-case letters, digits and \''-\'', for
+                    example payment'''
                   rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
               queues:
                 additionalProperties:
                   properties:
                     backoff:
                       default: {}
-                      description: How long a job that failed waits for its next attempt.
+                      description: The delay before a failed job is retried.
                       properties:
                         factor:
                           default: 2
-                          description: 'Number by which the wait is multiplied with
+                          description: 'Factor by which the delay is multiplied after
                             each further failure. Default: 2.'
                           maximum: 10.0
                           minimum: 1.0
                           type: integer
                         initial:
                           default: 2s
-                          description: 'Wait after the first failure; half to all
-                            of it, at random. Default: 2s.'
+                          description: 'Delay after the first failure. The actual
+                            delay is random, between half of this value and the full
+                            value. Default: 2s.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration greater than zero, such as 500ms,
+                          - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                         max:
                           default: 1m
-                          description: 'Longest wait; at least initial. Default: 1m.'
+                          description: 'Maximum delay. Must be at least initial. Default:
+                            1m.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration greater than zero, such as 500ms,
+                          - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
@@ -733,19 +751,18 @@ spec:
                       - fieldPath: .max
                         message: initial must be at most max
                         messageExpression: '''initial '' + self.initial + '' is longer
-                          than max '' + self.max + '': write a max of at least ''
-                          + self.initial'
+                          than max '' + self.max + ''; set max to at least '' + self.initial'
                         rule: '!has(self.initial) || !has(self.max) || !self.initial.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
                           || !self.max.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
                           || duration(self.initial) <= duration(self.max)'
                     clusterRef:
-                      description: 'RedisCluster of this queue. Default: the policy''s
-                        clusterRef.'
+                      description: 'The RedisCluster that stores this queue. Default:
+                        the policy''s clusterRef.'
                       properties:
                         kind:
-                          description: 'RedisCluster: one that the operator runs;
-                            ExternalRedis: one that something else runs. Default:
-                            RedisCluster.'
+                          description: 'RedisCluster: a Redis that the operator manages.
+                            ExternalRedis: a Redis that is managed outside Redtier.
+                            Default: RedisCluster.'
                           enum:
                           - ExternalRedis
                           - RedisCluster
@@ -756,100 +773,101 @@ spec:
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name alone, as kubectl get shows it:
-                              in lower case, without kind, namespace and blanks'
+                          - message: 'use only the name, as kubectl get shows it:
+                              in lower case, without kind, namespace or spaces'
                             rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         namespace:
                           description: 'Namespace of the RedisCluster or ExternalRedis.
-                            Default: the policy''s own namespace. Another namespace
-                            needs its access.allowedNamespaces to admit this one.'
+                            A resource in another namespace must allow the policy''s
+                            namespace in access.allowedNamespaces. Default: the namespace
+                            of the policy.'
                           maxLength: 63
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: 'write the name alone, as kubectl get shows it:
-                              in lower case, without kind, namespace and blanks'
+                          - message: 'use only the name, as kubectl get shows it:
+                              in lower case, without kind, namespace or spaces'
                             rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                       required:
                       - name
                       type: object
                     keepCompleted:
                       default: 1h
-                      description: 'Time for which a job that is done is remembered,
-                        and a job with its id is not added again; 0s: not at all.
-                        Default: 1h.'
+                      description: 'How long a completed job is remembered. During
+                        this time, a job with the same ID is not added again. With
+                        0s, completed jobs are not remembered. Default: 1h.'
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
                       x-kubernetes-validations:
-                      - message: write a duration such as 0s, 500ms, 10s, 5m or 1h30m
+                      - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     maxAttempts:
                       default: 3
-                      description: 'Number of attempts after which a job that fails
-                        is a dead letter, kept with its error. Default: 3.'
+                      description: 'Number of attempts after which a failing job becomes
+                        a dead letter and is kept with its error. Default: 3.'
                       maximum: 100.0
                       minimum: 1.0
                       type: integer
                     visibilityTimeout:
                       default: 30s
-                      description: 'Time after which a job is given to another worker
-                        when its own gave no sign of life; a job that takes longer
-                        must report progress meanwhile. At least 1s. Default: 30s.'
+                      description: 'Time without a heartbeat from a worker after which
+                        its job is given to another worker. A job that takes longer
+                        must report progress. At least 1s. Default: 30s.'
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
                       x-kubernetes-validations:
-                      - message: write a duration of at least 1s, such as 30s or 5m
+                      - message: use a duration of at least 1s, such as 30s or 5m
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('1s')
                     workers:
                       default: 5
-                      description: 'Number of jobs that each process with workers
-                        does at once. Default: 5.'
+                      description: 'Number of jobs that each worker process runs concurrently.
+                        Default: 5.'
                       maximum: 1000.0
                       minimum: 1.0
                       type: integer
                   type: object
-                description: 'Work queues by name. A queue needs a RedisCluster with
-                  memory.policy noeviction and persistence.mode AppendOnly. Default:
+                description: 'Work queues by name. A queue requires a RedisCluster
+                  with memory.policy noeviction and persistence.mode AppendOnly. Default:
                   none.'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: names are at most 63 lower-case letters, digits and '-',
-                    for example mail
-                  messageExpression: '''not a name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
-                    + ''; write at most 63 lower-case letters, digits and \''-\'',
-                    for example mail'''
+                - message: queue names must be at most 63 lower-case letters, digits
+                    and '-', for example mail
+                  messageExpression: '''invalid queue name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
+                    + ''; use at most 63 lower-case letters, digits and \''-\'', for
+                    example mail'''
                   rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
               suspend:
-                description: 'true switches the caches of the policy off, without
-                  a restart of anything: every read goes to its loader, or to the
-                  app behind a sidecar, and they start empty when it is false again.
-                  Locks, queues and changes that are written behind go on. Default:
-                  false.'
+                description: 'Set to true to disable the caches of this policy without
+                  restarting any pod. Every read then goes to the loader, or to the
+                  app behind a sidecar. The caches start empty when suspend is set
+                  to false again. Locks, queues and write-behind flushes keep running.
+                  Default: false.'
                 type: boolean
               targetRefs:
-                description: Workloads in the namespace of this policy that it applies
-                  to.
+                description: The workloads that the policy applies to, in the namespace
+                  of the policy.
                 items:
                   properties:
                     group:
                       default: apps
-                      description: 'API group of the workload. Default: apps. Any
-                        other group needs a selector, for example argoproj.io for
-                        a Rollout.'
+                      description: 'API group of the workload, for example argoproj.io
+                        for a Rollout. Any group other than apps requires a selector.
+                        Default: apps.'
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
-                      - message: write the group alone, without a version, such as
+                      - message: use only the API group, without a version, such as
                           apps
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     kind:
                       description: 'Kind of the workload: Deployment, StatefulSet
-                        or DaemonSet; with another group any kind that has pods, for
-                        example Rollout.'
+                        or DaemonSet. With another group, any kind that has pods,
+                        for example Rollout.'
                       maxLength: 63
                       pattern: ^[A-Z][A-Za-z0-9]*$
                       type: string
@@ -859,13 +877,13 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the name alone, as kubectl get shows it: in
-                          lower case, without kind, namespace and blanks'
+                      - message: 'use only the name, as kubectl get shows it: in lower
+                          case, without kind, namespace or spaces'
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     selector:
-                      description: Labels of the workload's pods, as in its own spec.selector;
-                        for kinds outside the group apps only. The policy takes effect
-                        when there is such a pod.
+                      description: Label selector for the workload's pods, as in the
+                        workload's spec.selector. Only for kinds outside the group
+                        apps. The policy takes effect when a matching pod exists.
                       properties:
                         matchExpressions:
                           items:
@@ -891,33 +909,31 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .kind
-                    message: of group apps a Deployment, StatefulSet or DaemonSet
-                      can be selected; another kind needs its own group and a selector
-                      of its pods
-                    messageExpression: '''no policy can select a '' + self.kind +
-                      '' of group apps; write kind: Deployment, StatefulSet or DaemonSet,
-                      or the group of the kind and a selector of its pods'''
+                    message: in group apps, only a Deployment, StatefulSet or DaemonSet
+                      can be selected; for another kind, set its group and a pod selector
+                    messageExpression: '''a policy cannot select a '' + self.kind
+                      + '' of group apps; set kind: Deployment, StatefulSet or DaemonSet,
+                      or set the group of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
-                    message: pods of a kind outside the group apps are found by their
-                      labels; write a selector
-                    messageExpression: '''the pods of a '' + self.kind + '' of this
-                      group are found by labels; write selector: {matchLabels: {app:
+                    message: a kind outside the group apps requires a pod selector;
+                      set selector
+                    messageExpression: '''a '' + self.kind + '' outside the group
+                      apps requires a pod selector; set selector: {matchLabels: {app:
                       '' + self.name + ''}}'' + (self.kind in [''Deployment'', ''StatefulSet'',
-                      ''DaemonSet''] ? '', or leave out the group'' : '''')'
+                      ''DaemonSet''] ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
                     rule: self.group == 'apps' || has(self.selector)
                   - fieldPath: .selector
-                    message: selector belongs to kinds outside the group apps; remove
-                      it, or write the group of the kind
-                    messageExpression: '''a '' + self.kind + '' of group apps is found
-                      by its name; remove the selector, or write the group of the
-                      kind'''
+                    message: selector applies only to kinds outside the group apps;
+                      remove selector, or set the group of the kind
+                    messageExpression: '''a '' + self.kind + '' of group apps is selected
+                      by name; remove the selector, or set the group of the kind'''
                     rule: self.group != 'apps' || !has(self.selector)
                   - fieldPath: .selector
-                    message: an empty selector would mean every pod; write matchLabels
-                      with the labels of the workload's pods
+                    message: an empty selector would match every pod; set matchLabels
+                      to the labels of the workload's pods
                     rule: '!has(self.selector) || (has(self.selector.matchLabels)
                       && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
                       && size(self.selector.matchExpressions) > 0)'
@@ -935,39 +951,42 @@ spec:
             - targetRefs
             type: object
             x-kubernetes-validations:
-            - message: 'a CachePolicy needs at least one entry in caches, locks or
-                queues, for example caches: {products: {ttl: 1h}}'
+            - message: 'a CachePolicy requires at least one entry in caches, locks
+                or queues, for example caches: {products: {ttl: 1h}}'
               rule: (has(self.caches) && self.caches.size() > 0) || (has(self.locks)
                 && self.locks.size() > 0) || (has(self.queues) && self.queues.size()
                 > 0)
           status:
-            description: What became of the CachePolicy, as last observed by the operator.
+            description: The state of the CachePolicy, as last observed by the operator.
             properties:
               caches:
-                description: What the caches did lately, those that were used.
+                description: Recent metrics of the caches that were used.
                 items:
                   properties:
                     hitRatePercent:
-                      description: Hits in percent of all reads, in the minute before
-                        lastReported, over all live instances.
+                      description: Hits as a percentage of all reads in the minute
+                        before lastReported, across all live instances.
                       type: integer
                     lastReported:
-                      description: When these figures were collected (RFC 3339). They
-                        are written at most once a minute, and only if they change.
+                      description: Time when these metrics were collected (RFC 3339).
+                        They are updated at most once a minute, and only when they
+                        change.
                       type: string
                     loads:
-                      description: Loads by a miss in that minute, to two significant
-                        digits.
+                      description: Number of loads caused by misses in the minute
+                        before lastReported, rounded to two significant digits.
                       type: integer
                     name:
                       description: Name of the cache.
                       type: string
                     reads:
-                      description: Reads in that minute, to two significant digits.
+                      description: Number of reads in the minute before lastReported,
+                        rounded to two significant digits.
                       type: integer
                     stampedesAverted:
-                      description: Misses that waited for the load of another in that
-                        minute, to two significant digits.
+                      description: Number of misses that waited for another caller's
+                        load in the minute before lastReported, rounded to two significant
+                        digits.
                       type: integer
                   required:
                   - name
@@ -977,13 +996,15 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               conditions:
-                description: 'Conditions: Accepted, Enforced; NotIntercepted while
-                  requests reach a workload past the sidecar that its pods ask for;
-                  ResponsesNotCached if sidecars do not cache answers to requests
-                  with cookies, and the policy does not say whether they should; ValuesNotCached
-                  while applications report values or keys that they cannot cache;
-                  Suspended while spec.suspend is true; CachesNotEmptied while what
-                  the annotation redtier.io/empty asks for can''t be done.'
+                description: 'Conditions: Accepted and Enforced. Also present while
+                  they apply: NotIntercepted (requests bypass the sidecar that the
+                  workload''s pods request), ResponsesNotCached (sidecars do not cache
+                  responses to requests with cookies, and the policy does not specify
+                  whether they should), ValuesNotCached (applications report values
+                  or keys that they cannot cache), Suspended (spec.suspend is true)
+                  and CachesNotEmptied (the purge requested with the annotation redtier.io/empty
+                  cannot be performed). The API reference lists all conditions and
+                  their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -1006,13 +1027,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: The whole messages of those conditions that have a short
-                  one. They stay as long as the condition says the same.
+                description: The full messages of conditions whose message was truncated.
+                  An entry is kept as long as its condition is unchanged.
                 items:
                   properties:
                     message:
-                      description: All that is to be said of it, with the commands
-                        that help.
+                      description: The full message of the condition, including commands
+                        for diagnosis and repair.
                       type: string
                     type:
                       description: Type of the condition.
@@ -1030,13 +1051,16 @@ spec:
                 items:
                   properties:
                     bindingSecret:
-                      description: Secret with what the workload needs to connect.
+                      description: Name of the Secret with the connection details
+                        for the workload.
                       type: string
                     configMap:
-                      description: ConfigMap with the policy document (key policies.json).
+                      description: Name of the ConfigMap that contains the policy
+                        document (key policies.json).
                       type: string
                     generation:
-                      description: Number of that document; each one has the next.
+                      description: Sequence number of the document identified by revision.
+                        It increases by one with each document.
                       type: integer
                     kind:
                       description: Kind of the workload.
@@ -1046,12 +1070,12 @@ spec:
                       type: string
                     revision:
                       description: First 12 hex digits of the hash of the first document
-                        that holds this policy as it is now; later ones differ in
-                        other policies.
+                        that contains the current version of this policy. Later documents
+                        differ only in other policies.
                       type: string
                     since:
-                      description: When this policy came into force as it is now,
-                        for this workload.
+                      description: Time when the current version of this policy took
+                        effect for this workload.
                       type: string
                   required:
                   - kind
@@ -1063,72 +1087,77 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               emptied:
-                description: Which caches were emptied last because the annotation
-                  redtier.io/empty of a CachePolicy asked for it.
+                description: The last cache purge requested with the annotation redtier.io/empty
+                  on a CachePolicy.
                 properties:
                   caches:
-                    description: Names of the caches that were emptied.
+                    description: Names of the purged caches.
                     items:
                       type: string
                     type: array
                   request:
-                    description: Value of the annotation redtier.io/empty that this
-                      was done for.
+                    description: The value of the annotation redtier.io/empty that
+                      requested the purge.
                     type: string
                   time:
-                    description: When it was done. No instance serves what was cached
-                      before for more than a second longer.
+                    description: Time of the purge. Instances stop serving the purged
+                      values within one second.
                     type: string
                 type: object
               instances:
-                description: How many instances run the published revision.
+                description: How many instances have loaded the published revision.
                 properties:
                   loaded:
-                    description: Live instances that run the published revision.
+                    description: Number of live instances that have loaded the published
+                      revision.
                     type: integer
                   summary:
-                    description: loaded/total, as kubectl get shows it.
+                    description: The text loaded/total, as shown by kubectl get.
                     type: string
                   total:
-                    description: 'Live instances: those that reported in the last
-                      30 s.'
+                    description: Number of live instances, that is, instances that
+                      reported in the last 30 s.
                     type: integer
                 type: object
               limits:
-                description: What the limits decided lately, those that were used.
+                description: Recent metrics of the limits that were used.
                 items:
                   properties:
                     allowed:
-                      description: Requests allowed in the minute before lastReported,
-                        over all live instances, to two significant digits.
+                      description: Number of requests allowed in the minute before
+                        lastReported, across all live instances, rounded to two significant
+                        digits.
                       type: integer
                     lastReported:
-                      description: When these figures were collected (RFC 3339). They
-                        are written at most once a minute, and only if they change.
+                      description: Time when these metrics were collected (RFC 3339).
+                        They are updated at most once a minute, and only when they
+                        change.
                       type: string
                     name:
                       description: Name of the limit.
                       type: string
                     rejected:
-                      description: Requests rejected in that minute, to two significant
-                        digits.
+                      description: Number of requests rejected in the minute before
+                        lastReported, rounded to two significant digits.
                       type: integer
                     shadowRejected:
-                      description: Requests that mode Shadow let pass in that minute,
-                        to two significant digits.
+                      description: Number of requests over the limit that Shadow mode
+                        allowed in the minute before lastReported, rounded to two
+                        significant digits.
                       type: integer
                     topKeys:
-                      description: 'The up to five subjects that were rejected most
-                        in that minute; not with reportTopKeys: false.'
+                      description: 'Up to five keys with the most rejections in the
+                        minute before lastReported. Omitted with reportTopKeys: false.'
                       items:
                         properties:
                           key:
-                            description: The subject as the limit's key makes it,
-                              for example the address of a client.
+                            description: The rate limit key, for example a client
+                              address.
                             type: string
                           rejected:
-                            description: How often it was rejected, or would have
-                              been in mode Shadow, at least, to two significant digits.
+                            description: Minimum number of requests with this key
+                              that were rejected, or would have been rejected in Shadow
+                              mode, rounded to two significant digits.
                             type: integer
                         required:
                         - key
@@ -1142,12 +1171,12 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: metadata.generation that this status describes.
+                description: The metadata.generation that this status describes.
                 type: integer
               revision:
-                description: Revision of the first policy document that holds this
-                  policy as it is now (of the first workload by name, where it selects
-                  several).
+                description: Revision of the first policy document that contains the
+                  current version of this policy. If the policy selects several workloads,
+                  this is the revision for the first workload by name.
                 type: string
             type: object
         required:

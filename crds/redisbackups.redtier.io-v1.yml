@@ -57,10 +57,10 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: What to back up, and to where.
+            description: The RedisCluster to back up and the destination of the backup.
             properties:
               clusterRef:
-                description: The RedisCluster of this namespace to back up.
+                description: The RedisCluster to back up, in the same namespace.
                 properties:
                   name:
                     description: Name of the RedisCluster.
@@ -68,83 +68,83 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                 required:
                 - name
                 type: object
               destination:
-                description: 'Where to keep it. Default: spec.backup.destination of
-                  the RedisCluster.'
+                description: 'Where the backup is stored. Default: spec.backup.destination
+                  of the RedisCluster.'
                 properties:
                   pvc:
-                    description: A volume of this namespace.
+                    description: A PersistentVolumeClaim in the same namespace.
                     properties:
                       claimName:
-                        description: 'Name of a PersistentVolumeClaim in this namespace.
-                          It is yours: nothing here deletes it.'
+                        description: Name of a PersistentVolumeClaim in the same namespace.
+                          Redtier never deletes the claim.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     required:
                     - claimName
                     type: object
                   s3:
-                    description: A bucket of Amazon S3, or of any storage that speaks
-                      its protocol.
+                    description: A bucket in Amazon S3 or in S3-compatible storage.
                     properties:
                       bucket:
-                        description: Name of the bucket. It has to be there.
+                        description: Name of the bucket. The bucket must exist.
                         maxLength: 63
                         minLength: 3
                         type: string
                         x-kubernetes-validations:
-                        - message: write the name of the bucket alone, such as backups;
-                            folders go to prefix
+                        - message: use only the bucket name, such as backups; put
+                            directories in prefix
                           rule: self.matches('^[a-z0-9][a-z0-9.-]*[a-z0-9]$')
                       caSecretRef:
-                        description: 'Secret with the authority of the storage''s
-                          certificate as ca.crt. Default: those that browsers trust.'
+                        description: 'Secret with the CA of the storage''s certificate
+                          as ca.crt. Default: public CAs are trusted.'
                         properties:
                           name:
-                            description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                            description: Name of the Secret. The Secret must have
+                              the label redtier.io/use=allowed.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - name
                         type: object
                       endpoint:
-                        description: 'Address of a storage other than Amazon''s, such
-                          as https://minio.storage.svc:9000. Default: Amazon''s of
-                          the region.'
+                        description: 'URL of S3-compatible storage, such as https://minio.storage.svc:9000.
+                          Default: the Amazon S3 endpoint of the region.'
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
-                        - message: write the address with its scheme and without the
-                            bucket, such as https://minio.storage.svc:9000
+                        - message: use a URL with a scheme and without the bucket,
+                            such as https://minio.storage.svc:9000
                           rule: self.matches('^https?://[^/[:space:]]+/?$')
                       pathStyle:
-                        description: 'Whether the bucket is a part of the path and
-                          not of the host name. Default: true where endpoint is given.'
+                        description: 'Whether to use path-style URLs, with the bucket
+                          in the path instead of the host name. Default: true if endpoint
+                          is set.'
                         type: boolean
                       prefix:
-                        description: 'Folder in the bucket, such as production/redis.
+                        description: 'Directory in the bucket, such as production/redis.
                           Default: none.'
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: write the folder without / at its beginning and
-                            end, such as production/redis
+                        - message: use a directory without a leading or trailing /,
+                            such as production/redis
                           rule: '!self.startsWith(''/'') && !self.endsWith(''/'')'
                       region:
                         default: us-east-1
@@ -154,17 +154,18 @@ spec:
                         type: string
                       secretRef:
                         description: 'Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
-                          Default: what the cloud gives to pods, such as an instance
-                          profile.'
+                          Default: the credentials that the cloud provides to pods,
+                          such as an instance profile.'
                         properties:
                           name:
-                            description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                            description: Name of the Secret. The Secret must have
+                              the label redtier.io/use=allowed.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - name
@@ -186,24 +187,24 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'write one place: pvc: {claimName: backups}, or s3: {bucket:
-                    backups}'
+                - message: 'set exactly one destination: pvc: {claimName: backups},
+                    or s3: {bucket: backups}'
                   rule: has(self.pvc) != has(self.s3)
             required:
             - clusterRef
             type: object
             x-kubernetes-validations:
-            - message: a backup can't be changed; create another one
+            - message: the spec of a RedisBackup is immutable; create a new RedisBackup
               rule: self == oldSelf
           status:
-            description: How far it is, and what it holds.
+            description: The progress and contents of the backup.
             properties:
               completedAt:
-                description: When it was verified, or had failed.
+                description: Time when the backup was verified or failed.
                 type: string
               conditions:
-                description: 'Condition Verified: whether all of it could be loaded,
-                  or why there is no backup.'
+                description: Conditions. Verified reports whether the test restore
+                  loaded the complete backup, or why the backup failed.
                 items:
                   properties:
                     lastTransitionTime:
@@ -226,75 +227,75 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               destination:
-                description: Where it is kept.
+                description: Where the backup is stored.
                 properties:
                   pvc:
-                    description: A volume of this namespace.
+                    description: A PersistentVolumeClaim in the same namespace.
                     properties:
                       claimName:
-                        description: 'Name of a PersistentVolumeClaim in this namespace.
-                          It is yours: nothing here deletes it.'
+                        description: Name of a PersistentVolumeClaim in the same namespace.
+                          Redtier never deletes the claim.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     required:
                     - claimName
                     type: object
                   s3:
-                    description: A bucket of Amazon S3, or of any storage that speaks
-                      its protocol.
+                    description: A bucket in Amazon S3 or in S3-compatible storage.
                     properties:
                       bucket:
-                        description: Name of the bucket. It has to be there.
+                        description: Name of the bucket. The bucket must exist.
                         maxLength: 63
                         minLength: 3
                         type: string
                         x-kubernetes-validations:
-                        - message: write the name of the bucket alone, such as backups;
-                            folders go to prefix
+                        - message: use only the bucket name, such as backups; put
+                            directories in prefix
                           rule: self.matches('^[a-z0-9][a-z0-9.-]*[a-z0-9]$')
                       caSecretRef:
-                        description: 'Secret with the authority of the storage''s
-                          certificate as ca.crt. Default: those that browsers trust.'
+                        description: 'Secret with the CA of the storage''s certificate
+                          as ca.crt. Default: public CAs are trusted.'
                         properties:
                           name:
-                            description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                            description: Name of the Secret. The Secret must have
+                              the label redtier.io/use=allowed.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - name
                         type: object
                       endpoint:
-                        description: 'Address of a storage other than Amazon''s, such
-                          as https://minio.storage.svc:9000. Default: Amazon''s of
-                          the region.'
+                        description: 'URL of S3-compatible storage, such as https://minio.storage.svc:9000.
+                          Default: the Amazon S3 endpoint of the region.'
                         maxLength: 512
                         type: string
                         x-kubernetes-validations:
-                        - message: write the address with its scheme and without the
-                            bucket, such as https://minio.storage.svc:9000
+                        - message: use a URL with a scheme and without the bucket,
+                            such as https://minio.storage.svc:9000
                           rule: self.matches('^https?://[^/[:space:]]+/?$')
                       pathStyle:
-                        description: 'Whether the bucket is a part of the path and
-                          not of the host name. Default: true where endpoint is given.'
+                        description: 'Whether to use path-style URLs, with the bucket
+                          in the path instead of the host name. Default: true if endpoint
+                          is set.'
                         type: boolean
                       prefix:
-                        description: 'Folder in the bucket, such as production/redis.
+                        description: 'Directory in the bucket, such as production/redis.
                           Default: none.'
                         maxLength: 256
                         type: string
                         x-kubernetes-validations:
-                        - message: write the folder without / at its beginning and
-                            end, such as production/redis
+                        - message: use a directory without a leading or trailing /,
+                            such as production/redis
                           rule: '!self.startsWith(''/'') && !self.endsWith(''/'')'
                       region:
                         default: us-east-1
@@ -304,17 +305,18 @@ spec:
                         type: string
                       secretRef:
                         description: 'Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
-                          Default: what the cloud gives to pods, such as an instance
-                          profile.'
+                          Default: the credentials that the cloud provides to pods,
+                          such as an instance profile.'
                         properties:
                           name:
-                            description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                            description: Name of the Secret. The Secret must have
+                              the label redtier.io/use=allowed.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - name
@@ -336,27 +338,27 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'write one place: pvc: {claimName: backups}, or s3: {bucket:
-                    backups}'
+                - message: 'set exactly one destination: pvc: {claimName: backups},
+                    or s3: {bucket: backups}'
                   rule: has(self.pvc) != has(self.s3)
               keys:
-                description: Number of keys that were counted after loading it.
+                description: Number of keys counted after the test restore.
                 type: integer
               mode:
-                description: Mode of the RedisCluster; a new one of the same mode
-                  can be made from it.
+                description: Mode of the RedisCluster. The backup can be restored
+                  into a new RedisCluster of the same mode.
                 enum:
                 - Cluster
                 - Sentinel
                 - Standalone
                 type: string
               path:
-                description: Its folder there, such as shop/cache/cache-20261221-0300.
+                description: Directory of the backup in the destination, such as shop/cache/cache-20261221-0300.
                 type: string
               phase:
                 description: Pending, Running (snapshots are being stored), Verifying
-                  (they are being loaded into a Redis of their own), Succeeded or
-                  Failed.
+                  (snapshots are being loaded into a temporary Redis as a test restore),
+                  Succeeded or Failed.
                 enum:
                 - Failed
                 - Pending
@@ -365,29 +367,30 @@ spec:
                 - Verifying
                 type: string
               progress:
-                description: How far the phase is, such as 2 of 6 snapshots stored,
-                  1.4 GiB read.
+                description: Progress of the current phase, such as 2 of 6 snapshots
+                  stored, 1.4 GiB read.
                 type: string
               readableBy:
-                description: The oldest server that can load it, such as Redis 7.2.
+                description: The oldest server version that can load the backup, such
+                  as Redis 7.2.
                 type: string
               shards:
-                description: 'Number of snapshots: one for each shard, and one in
-                  other modes.'
+                description: 'Number of snapshots: one per shard in Cluster mode,
+                  and one in the other modes.'
                 type: integer
               size:
-                description: Size of its files, such as 1.2 GiB.
+                description: Total size of the backup files, such as 1.2 GiB.
                 type: string
               startedAt:
-                description: When it began.
+                description: Time when the backup started.
                 type: string
             type: object
         required:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name becomes the name of a Job: write at most 58 lower-case
-            letters, digits and ''-'''
+        - message: metadata.name is used as the name of a Job; use at most 58 lower-case
+            letters, digits and '-'
           rule: self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,56}[a-z0-9])?$')
     served: true
     storage: true

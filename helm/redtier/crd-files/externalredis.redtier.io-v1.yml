@@ -49,31 +49,32 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: Where the Redis is, and how to log in.
+            description: The addresses and credentials of the external Redis.
             properties:
               access:
                 default: {}
-                description: 'Who may point policies at this Redis. Default: policies
-                  of its own namespace.'
+                description: 'Which namespaces can reference this ExternalRedis in
+                  policies. Default: only the namespace of the ExternalRedis.'
                 properties:
                   allowedNamespaces:
                     default: {}
                     description: 'Namespaces whose CachePolicies and RateLimitPolicies
-                      may name this resource. Default: only its own.'
+                      can reference this resource. Default: only the namespace of
+                      this resource.'
                     properties:
                       from:
                         default: Same
-                        description: 'Same: only its own namespace; All: every namespace;
-                          Selector: namespaces whose labels match selector. Default:
-                          Same.'
+                        description: 'Same: only the namespace of this resource. All:
+                          every namespace. Selector: namespaces whose labels match
+                          selector. Default: Same.'
                         enum:
                         - All
                         - Same
                         - Selector
                         type: string
                       selector:
-                        description: 'Label selector for namespaces; used with from:
-                          Selector only.'
+                        description: 'Label selector for namespaces. Applies only
+                          to from: Selector.'
                         properties:
                           matchExpressions:
                             items:
@@ -94,44 +95,46 @@ spec:
                             type: object
                         type: object
                         x-kubernetes-validations:
-                        - message: 'an empty selector means every namespace; write
-                            matchLabels, or from: All without a selector'
+                        - message: 'an empty selector matches every namespace; set
+                            matchLabels, or use from: All without a selector'
                           rule: (has(self.matchLabels) && size(self.matchLabels) >
                             0) || (has(self.matchExpressions) && size(self.matchExpressions)
                             > 0)
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .selector
-                      message: 'selector is needed with from: Selector and has no
-                        effect otherwise; write both or neither'
+                      message: 'selector is required with from: Selector and has no
+                        effect otherwise; set both or neither'
                       rule: '!has(self.from) || (self.from == ''Selector'') == has(self.selector)'
                 type: object
               auth:
-                description: 'How to log in. Default: without a password.'
+                description: 'Authentication settings. Default: no password.'
                 properties:
                   ownUsers:
                     default: IfPossible
-                    description: 'Whether each workload gets a user of its own, with
-                      its own keys alone. IfPossible: if the server lets this login
-                      make users, else all workloads get this login; Always: no workload
-                      gets this login; Never: all get it. Default: IfPossible.'
+                    description: 'Whether each workload gets a dedicated ACL user
+                      that can access only the workload''s keys. IfPossible: dedicated
+                      users if the server allows the credentials in secretRef to create
+                      users; otherwise all workloads share those credentials. Always:
+                      workloads never get those credentials. Never: all workloads
+                      share those credentials. Default: IfPossible.'
                     enum:
                     - Always
                     - IfPossible
                     - Never
                     type: string
                   secretRef:
-                    description: The login by which the operator connects.
+                    description: The credentials that the operator connects with.
                     properties:
                       name:
                         description: Name of the Secret, in the namespace of the ExternalRedis.
-                          It needs the label redtier.io/use=allowed.
+                          The Secret must have the label redtier.io/use=allowed.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                       passwordKey:
                         default: password
@@ -142,8 +145,9 @@ spec:
                         type: string
                       usernameKey:
                         default: username
-                        description: 'Key of the user''s name in the Secret; without
-                          such an entry it is the default user. Default: username.'
+                        description: 'Key of the username in the Secret. If the Secret
+                          has no such key, the Redis user default is used. Default:
+                          username.'
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -154,8 +158,9 @@ spec:
                 - secretRef
                 type: object
               endpoints:
-                description: 'Addresses, as the apps reach them: of the primary, of
-                  the sentinels, or of some nodes of the Redis Cluster.'
+                description: Addresses of the primary, of the sentinels, or of some
+                  nodes of the Redis Cluster. The apps must be able to reach these
+                  addresses.
                 items:
                   properties:
                     host:
@@ -164,12 +169,12 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the host alone, such as redis.example.com;
-                          the port has a field of its own: port: 6379'
+                      - message: 'use only the host, such as redis.example.com; set
+                          the port in its own field, such as port: 6379'
                         rule: self.matches('^[A-Za-z0-9_]([A-Za-z0-9._-]*[A-Za-z0-9_])?$')
                           || self.matches('^[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*$')
                     port:
-                      description: 'Port. Default: 6379; of sentinels 26379.'
+                      description: 'TCP port. Default: 6379, or 26379 for sentinels.'
                       maximum: 65535.0
                       minimum: 1.0
                       type: integer
@@ -181,17 +186,18 @@ spec:
                 type: array
               mode:
                 description: 'Standalone: one address for writes, with or without
-                  replicas behind it; Sentinel: endpoints are sentinels, which name
-                  the primary; Cluster: a Redis Cluster, whose nodes name each other.'
+                  replicas. Sentinel: the endpoints are sentinels, which report the
+                  primary. Cluster: a Redis Cluster, whose other nodes are discovered
+                  from the endpoints.'
                 enum:
                 - Cluster
                 - Sentinel
                 - Standalone
                 type: string
               readEndpoint:
-                description: 'Address that leads to replicas. The binding Secrets
-                  of workloads name it as read-host and read-port, for clients of
-                  their own; the library finds replicas by itself. Default: none.'
+                description: 'Address of the replicas. The binding Secrets of workloads
+                  publish it as read-host and read-port for other Redis clients. The
+                  Redtier library discovers replicas automatically. Default: none.'
                 properties:
                   host:
                     description: Host name or IP address, such as redis.example.com.
@@ -199,12 +205,12 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the host alone, such as redis.example.com; the
-                        port has a field of its own: port: 6379'
+                    - message: 'use only the host, such as redis.example.com; set
+                        the port in its own field, such as port: 6379'
                       rule: self.matches('^[A-Za-z0-9_]([A-Za-z0-9._-]*[A-Za-z0-9_])?$')
                         || self.matches('^[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*$')
                   port:
-                    description: 'Port. Default: 6379; of sentinels 26379.'
+                    description: 'TCP port. Default: 6379, or 26379 for sentinels.'
                     maximum: 65535.0
                     minimum: 1.0
                     type: integer
@@ -212,31 +218,33 @@ spec:
                 - host
                 type: object
               sentinel:
-                description: What sentinels have to be told; needed in mode Sentinel.
+                description: Settings for connecting to the sentinels. Required in
+                  Sentinel mode.
                 properties:
                   primaryName:
-                    description: Name by which the sentinels know the primary, as
-                      in their line "sentinel monitor <name>"; often mymaster.
+                    description: Name under which the sentinels monitor the primary,
+                      as in their directive "sentinel monitor <name>". Often mymaster.
                     maxLength: 128
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: sentinels know names of letters, digits and . _ - only;
-                        write the one after "sentinel monitor" in sentinel.conf
+                    - message: primaryName can contain only letters, digits and .
+                        _ -; use the name after "sentinel monitor" in sentinel.conf
                       rule: self.matches('^[A-Za-z0-9._-]+$')
                   secretRef:
-                    description: 'Login of the sentinels themselves, which is not
-                      that of Redis. Default: they need none.'
+                    description: 'Credentials for the sentinels, which are separate
+                      from the credentials for Redis. Default: no authentication to
+                      sentinels.'
                     properties:
                       name:
                         description: Name of the Secret, in the namespace of the ExternalRedis.
-                          It needs the label redtier.io/use=allowed.
+                          The Secret must have the label redtier.io/use=allowed.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                       passwordKey:
                         default: password
@@ -247,8 +255,9 @@ spec:
                         type: string
                       usernameKey:
                         default: username
-                        description: 'Key of the user''s name in the Secret; without
-                          such an entry it is the default user. Default: username.'
+                        description: 'Key of the username in the Secret. If the Secret
+                          has no such key, the Redis user default is used. Default:
+                          username.'
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -259,28 +268,31 @@ spec:
                 - primaryName
                 type: object
               tls:
-                description: 'Encryption of all connections, also to sentinels. Default:
-                  none.'
+                description: 'TLS for all connections, including connections to sentinels.
+                  Default: no TLS.'
                 properties:
                   enabled:
                     default: true
-                    description: 'Whether the servers speak TLS. Default: true.'
+                    description: 'Whether connections to the servers use TLS. Default:
+                      true.'
                     type: boolean
                   secretRef:
-                    description: 'A Secret with ca.crt, the authority of the servers''
-                      certificates, and tls.crt and tls.key if clients have to show
-                      one, too. Every certificate must name the host of the first
-                      endpoint then. Workloads get all three. Default: public authorities,
-                      as of ElastiCache.'
+                    description: 'A Secret with ca.crt, the CA of the server certificates.
+                      If the servers require client certificates (mTLS), add tls.crt
+                      and tls.key. With this Secret, every server certificate must
+                      be valid for the host of the first endpoint. Workloads receive
+                      all three files. Default: public CAs are trusted, as needed
+                      for ElastiCache.'
                     properties:
                       name:
-                        description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                        description: Name of the Secret. The Secret must have the
+                          label redtier.io/use=allowed.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     required:
                     - name
@@ -292,30 +304,32 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .endpoints
-              message: 'mode Standalone has one endpoint, where writes go; remove
-                the others, or write the mode of the server: Sentinel or Cluster'
+              message: 'Standalone mode takes one endpoint, the primary; remove the
+                other endpoints, or set the mode that the server uses: Sentinel or
+                Cluster'
               rule: self.mode != 'Standalone' || size(self.endpoints) == 1
             - fieldPath: .sentinel
-              message: 'mode Sentinel needs the name by which sentinels know the primary;
-                write sentinel: {primaryName: mymaster}'
+              message: 'Sentinel mode requires the name under which the sentinels
+                monitor the primary; set sentinel: {primaryName: mymaster}'
               reason: FieldValueRequired
               rule: self.mode != 'Sentinel' || has(self.sentinel)
             - fieldPath: .sentinel
-              message: 'sentinel has no effect outside mode Sentinel; remove it, or
-                write mode: Sentinel and the sentinels'' addresses as endpoints'
+              message: 'sentinel applies only to Sentinel mode; remove it, or set
+                mode: Sentinel and list the sentinels'' addresses in endpoints'
               rule: self.mode == 'Sentinel' || !has(self.sentinel)
           status:
-            description: What the operator has found there.
+            description: The state of the external Redis, as last observed by the
+              operator.
             properties:
               appendOnly:
-                description: Whether it writes an append-only file. Queues and write-behind
-                  need it.
+                description: Whether the server writes an append-only file (AOF).
+                  Queues and write-behind caches require AOF.
                 type: boolean
               conditions:
-                description: 'Conditions: Ready (reachable, of the stated mode and
-                  of a supported version), WorkloadsIsolated (no workload can touch
-                  another''s keys), KeepsKeys (nothing is evicted, so that locks are
-                  safe).'
+                description: 'Conditions: Ready (the server is reachable, runs in
+                  the configured mode and has a supported version), WorkloadsIsolated
+                  (no workload can access the keys of another workload) and KeepsKeys
+                  (the server evicts no keys, so locks are safe).'
                 items:
                   properties:
                     lastTransitionTime:
@@ -338,13 +352,12 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: The whole messages of those conditions that have a short
-                  one.
+                description: The full messages of conditions whose message was truncated.
                 items:
                   properties:
                     message:
-                      description: All that is to be said of it, with the commands
-                        that help.
+                      description: The full message of the condition, including commands
+                        for diagnosis and repair.
                       type: string
                     type:
                       description: Type of the condition.
@@ -357,19 +370,20 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               evictionPolicy:
-                description: What Redis does when its memory is full (maxmemory-policy).
-                  Locks, queues and write-behind need noeviction.
+                description: The eviction policy of the server (maxmemory-policy).
+                  Locks, queues and write-behind caches require noeviction.
                 type: string
               nodes:
-                description: 'The nodes: primaries, and replicas that they know.'
+                description: 'The Redis nodes: the primaries and the replicas that
+                  they report.'
                 items:
                   properties:
                     address:
-                      description: Host and port, as the servers name them.
+                      description: Host and port, as the servers report them.
                       type: string
                     role:
-                      description: Primary, Replica, or Unknown while it does not
-                        answer.
+                      description: Primary, Replica, or Unknown while the Redis node
+                        does not respond.
                       enum:
                       - Primary
                       - Replica
@@ -383,13 +397,13 @@ spec:
                 - address
                 x-kubernetes-list-type: map
               server:
-                description: The server and its version, such as Redis 7.2.4 or Valkey
-                  8.0.1.
+                description: The server product and version, such as Redis 7.2.4 or
+                  Valkey 8.0.1.
                 type: string
               workloadLogins:
-                description: 'How workloads log in. Own: each by a user that may use
-                  its own keys alone; Shared: all by the given login; None: without
-                  a password.'
+                description: 'How workloads authenticate. Own: each workload has a
+                  dedicated ACL user that can access only its keys. Shared: all workloads
+                  use the user-provided credentials. None: no password is used.'
                 enum:
                 - None
                 - Own
@@ -400,8 +414,8 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name becomes part of other names: write at most 40 lower-case
-            letters, digits and ''-'', starting with a letter'
+        - message: metadata.name is used in the names of other objects; use at most
+            40 lower-case letters, digits and '-', starting with a letter
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')
     served: true
     storage: true

@@ -57,14 +57,15 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: What the RateLimitPolicy should do.
+            description: The desired state of the RateLimitPolicy.
             properties:
               clusterRef:
-                description: RedisCluster that holds the counters.
+                description: The RedisCluster that stores the counters.
                 properties:
                   kind:
-                    description: 'RedisCluster: one that the operator runs; ExternalRedis:
-                      one that something else runs. Default: RedisCluster.'
+                    description: 'RedisCluster: a Redis that the operator manages.
+                      ExternalRedis: a Redis that is managed outside Redtier. Default:
+                      RedisCluster.'
                     enum:
                     - ExternalRedis
                     - RedisCluster
@@ -75,35 +76,37 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                   namespace:
                     description: 'Namespace of the RedisCluster or ExternalRedis.
-                      Default: the policy''s own namespace. Another namespace needs
-                      its access.allowedNamespaces to admit this one.'
+                      A resource in another namespace must allow the policy''s namespace
+                      in access.allowedNamespaces. Default: the namespace of the policy.'
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                 required:
                 - name
                 type: object
               defaults:
                 default: {}
-                description: What holds for all limits.
+                description: Settings that apply to all limits.
                 properties:
                   onRedisFailure:
                     default: Allow
-                    description: 'Allow: requests pass while Redis cannot be reached;
-                      Deny: they are rejected; LocalShare: each instance grants its
-                      part of the limit, divided by the instances it knows to be alive
-                      (an instance that starts during the outage knows of none but
-                      itself), as an even stream with bursts of up to that part, so
-                      up to twice the part in one window. Default: Allow.'
+                    description: 'How limits behave while Redis is unreachable. Allow:
+                      requests are allowed (fail open). Deny: requests are rejected
+                      (fail closed). LocalShare: each instance enforces its share
+                      of the limit, which is the limit divided by the number of live
+                      instances that it knows. An instance that starts during the
+                      outage knows only itself. The share is granted at a steady rate
+                      with bursts of up to one share, so up to twice the share can
+                      pass in one window. Default: Allow.'
                     enum:
                     - Allow
                     - Deny
@@ -114,13 +117,13 @@ spec:
                 additionalProperties:
                   properties:
                     algorithm:
-                      description: 'FixedWindow: a counter for each window, which
-                        starts with the first request; SlidingWindowLog: exact for
-                        every stretch of time, remembers each request; SlidingWindowCounter:
-                        nearly as exact, from two counters; TokenBucket: a bucket
-                        refilled at a constant rate, for bursts; LeakyBucket: drained
-                        at a constant rate, with queueSize requests wait for their
-                        turn.'
+                      description: 'FixedWindow: one counter per window, which starts
+                        with the first request. SlidingWindowLog: exact for any interval,
+                        and stores every request. SlidingWindowCounter: nearly exact,
+                        using two counters. TokenBucket: a bucket that refills at
+                        a constant rate and allows bursts. LeakyBucket: a bucket that
+                        drains at a constant rate; with queueSize, requests wait for
+                        their turn.'
                       enum:
                       - FixedWindow
                       - LeakyBucket
@@ -130,21 +133,24 @@ spec:
                       type: string
                     cost:
                       default: 1
-                      description: 'What one request costs. Default: 1.'
+                      description: 'How much of the limit one request consumes. Default:
+                        1.'
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer
                     key:
-                      description: 'What is counted apart: the parts together make
-                        the subject, for example the header X-User-Id.'
+                      description: The parts of the rate limit key, for example the
+                        header X-User-Id. Each distinct combination of values has
+                        its own counter.
                       items:
                         properties:
                           from:
-                            description: ClientIp (of IPv6 its /64 network), Header,
-                              Query, PathTemplate (the pattern of when.paths that
-                              the request matches), Principal (the authenticated user;
-                              the sidecar knows none and counts everybody together)
-                              or Constant (one counter for all).
+                            description: 'Source of this part of the key: ClientIp
+                              (for IPv6, the /64 network), Header, Query, PathTemplate
+                              (the pattern in when.paths that the request matches),
+                              Principal (the authenticated user; the sidecar does
+                              not know users and counts all requests together) or
+                              Constant (one counter for all requests).'
                             enum:
                             - ClientIp
                             - Constant
@@ -154,9 +160,9 @@ spec:
                             - Query
                             type: string
                           name:
-                            description: Name of the header or query parameter; with
-                              Constant the text to count under. Needed with Header,
-                              Query and Constant only.
+                            description: Name of the header or query parameter, or
+                              with Constant the name of the shared counter. Required
+                              for Header, Query and Constant, and not allowed otherwise.
                             maxLength: 128
                             minLength: 1
                             type: string
@@ -165,63 +171,64 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - fieldPath: .name
-                          message: 'from: Header, Query and Constant need a name'
-                          messageExpression: '''from: '' + self.from + '' needs a
-                            name: '' + {''Header'': ''that of the header, for example
-                            X-User-Id'', ''Query'': ''that of the query parameter,
-                            for example user'', ''Constant'': ''the text to count
-                            under, for example all''}[self.from]'
+                          message: 'from: Header, Query and Constant require a name'
+                          messageExpression: '''from: '' + self.from + '' requires
+                            a name: '' + {''Header'': ''the header name, for example
+                            X-User-Id'', ''Query'': ''the query parameter name, for
+                            example user'', ''Constant'': ''the name of the shared
+                            counter, for example all''}[self.from]'
                           reason: FieldValueRequired
                           rule: '!(self.from in [''Header'', ''Query'', ''Constant''])
                             || has(self.name)'
                         - fieldPath: .name
-                          message: 'name belongs to from: Header, Query and Constant
-                            only'
+                          message: 'name applies only to from: Header, Query and Constant'
                           messageExpression: '''from: '' + self.from + '' takes no
-                            name; remove it, or write from: Header, Query or Constant'''
+                            name; remove name, or set from: Header, Query or Constant'''
                           rule: self.from in ['Header', 'Query', 'Constant'] || !has(self.name)
                         - fieldPath: .name
-                          message: no request has a header of this name; write it
-                            without colon, blanks and value, such as X-User-Id
+                          message: invalid header name; use only the name, without
+                            a colon, spaces or a value, such as X-User-Id
                           rule: self.from != 'Header' || !has(self.name) || self.name.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$')
                         - fieldPath: .name
-                          message: no request has a parameter of this name; write
-                            it without ?, &, =, blanks and value, such as user
+                          message: invalid query parameter name; use only the name,
+                            without ?, &, =, spaces or a value, such as user
                           rule: self.from != 'Query' || !has(self.name) || !self.name.matches('[?&=[:space:]]')
                       maxItems: 4
                       minItems: 1
                       type: array
                     rate:
-                      description: How many requests, in what time.
+                      description: The number of requests allowed per time window.
                       properties:
                         burst:
-                          description: 'TokenBucket only: size of the bucket, that
-                            is how many requests may come at once. Default: limit.'
+                          description: 'Size of the bucket, that is, the number of
+                            requests allowed in a burst. Applies only to TokenBucket.
+                            Default: the value of limit.'
                           maximum: 1.0E9
                           minimum: 1.0
                           type: integer
                         limit:
-                          description: 'Number of requests (sum of their costs) allowed
-                            in window. 0: none, ever, which closes what when names.'
+                          description: Number of requests (the sum of their costs)
+                            allowed per window. With 0, all requests that match when
+                            are always rejected.
                           maximum: 1.0E9
                           minimum: 0.0
                           type: integer
                         queueSize:
-                          description: 'LeakyBucket only: how many requests may wait
-                            for their turn, which comes every window/limit. Default:
-                            none waits, and the bucket holds limit requests that pass
-                            at once.'
+                          description: 'Number of requests that can wait in the queue.
+                            One request leaves the queue every window/limit. Applies
+                            only to LeakyBucket. Default: no queue; the bucket holds
+                            limit requests, which pass immediately.'
                           maximum: 1000000.0
                           minimum: 1.0
                           type: integer
                         window:
-                          description: Time in which limit counts. TokenBucket refills
-                            limit tokens in it, LeakyBucket drains limit requests.
+                          description: The time window of limit. In each window, TokenBucket
+                            refills limit tokens and LeakyBucket drains limit requests.
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
                           x-kubernetes-validations:
-                          - message: write a duration of at least 100ms, such as 500ms,
+                          - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
@@ -231,19 +238,20 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .limit
-                        message: 'limit 0 lets nothing pass; remove burst and queueSize,
-                          or write limit: 1 or more'
+                        message: 'limit 0 rejects all requests; remove burst and queueSize,
+                          or set limit: 1 or more'
                         rule: self.limit > 0 || (!has(self.burst) && !has(self.queueSize))
                     response:
                       default: {}
-                      description: What a rejected client is told.
+                      description: The response to a rejected request.
                       properties:
                         headers:
                           default: Draft
-                          description: 'Draft: RateLimit and RateLimit-Policy headers
-                            (draft-ietf-httpapi-ratelimit-headers-11) besides Retry-After;
-                            Legacy: X-RateLimit-Limit, -Remaining and -Reset; None:
-                            Retry-After only. Default: Draft.'
+                          description: 'Draft: the RateLimit and RateLimit-Policy
+                            headers (draft-ietf-httpapi-ratelimit-headers-11) in addition
+                            to Retry-After. Legacy: X-RateLimit-Limit, X-RateLimit-Remaining
+                            and X-RateLimit-Reset. None: only Retry-After. Default:
+                            Draft.'
                           enum:
                           - Draft
                           - Legacy
@@ -251,20 +259,20 @@ spec:
                           type: string
                         status:
                           default: 429
-                          description: 'HTTP status of a rejected request. Default:
+                          description: 'HTTP status code for a rejected request. Default:
                             429.'
                           maximum: 599.0
                           minimum: 400.0
                           type: integer
                       type: object
                     when:
-                      description: 'Which requests are counted: those that all of
-                        it is true of. Default: all.'
+                      description: 'Which requests the limit applies to. A request
+                        must match all fields that are set. Default: all requests.'
                       properties:
                         clientCidrs:
-                          description: 'Networks of which one must hold the client''s
-                            address, for example ["10.0.0.0/8", "fd00::/8"]. Default:
-                            any client.'
+                          description: 'Networks in CIDR notation, for example ["10.0.0.0/8",
+                            "fd00::/8"]. The limit applies only to clients in one
+                            of these networks. Default: any client.'
                           items:
                             maxLength: 64
                             type: string
@@ -272,26 +280,26 @@ spec:
                           minItems: 1
                           type: array
                         headers:
-                          description: 'Headers that the request must have, each of
-                            them. Who leaves one out is not counted. Default: any.'
+                          description: 'Headers that the request must have. A request
+                            that lacks any of them is not counted. Default: any headers.'
                           items:
                             properties:
                               name:
-                                description: Name of the header, for example X-Plan;
-                                  capitals do not matter.
+                                description: Name of the header, for example X-Plan.
+                                  Case-insensitive.
                                 maxLength: 64
                                 minLength: 1
                                 pattern: ^[A-Za-z0-9!#$%&*+.^_|~-]+$
                                 type: string
                               value:
-                                description: 'The whole value, for example free. Default:
-                                  any.'
+                                description: 'The exact value to match, for example
+                                  free. Default: any value.'
                                 maxLength: 256
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: no header has blanks at its ends; write
-                                    the value without them
+                                - message: a header value cannot start or end with
+                                    whitespace; remove the leading and trailing spaces
                                   rule: self == self.trim()
                             required:
                             - name
@@ -315,9 +323,9 @@ spec:
                           minItems: 1
                           type: array
                         notClientCidrs:
-                          description: 'Networks of which none may hold the client''s
-                            address. With rate.limit 0 only these networks get through.
-                            Default: none.'
+                          description: 'Networks in CIDR notation whose clients are
+                            exempt from the limit. With rate.limit 0, only clients
+                            in these networks are allowed. Default: none.'
                           items:
                             maxLength: 64
                             type: string
@@ -325,8 +333,9 @@ spec:
                           minItems: 1
                           type: array
                         paths:
-                          description: 'Path patterns; * is one segment, ** any number,
-                            for example "/api/**". Default: every path.'
+                          description: 'Path patterns, for example "/api/**". * matches
+                            one segment, and ** matches any number of segments. Default:
+                            every path.'
                           items:
                             maxLength: 256
                             type: string
@@ -334,9 +343,10 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-validations:
-                          - message: write paths from the root, for example "/api/**"
+                          - message: paths must start with /, for example "/api/**"
                             messageExpression: self.filter(p, !p.startsWith('/'))[0]
-                              + ' is not a path from the root; write for example /api/**'
+                              + ' does not start with /; use an absolute path, such
+                              as /api/**'
                             rule: self.all(p, p.startsWith('/'))
                       type: object
                   required:
@@ -346,43 +356,45 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .rate.burst
-                    message: 'burst belongs to TokenBucket; remove it or write algorithm:
-                      TokenBucket'
-                    messageExpression: '''burst belongs to TokenBucket; remove it
-                      or write algorithm: TokenBucket instead of '' + self.algorithm'
+                    message: 'burst applies only to TokenBucket; remove burst, or
+                      set algorithm: TokenBucket'
+                    messageExpression: '''burst applies only to TokenBucket; remove
+                      burst, or set algorithm: TokenBucket instead of '' + self.algorithm'
                     rule: self.algorithm == 'TokenBucket' || !has(self.rate.burst)
                   - fieldPath: .rate.queueSize
-                    message: 'queueSize belongs to LeakyBucket; remove it or write
-                      algorithm: LeakyBucket'
-                    messageExpression: '''queueSize belongs to LeakyBucket; remove
-                      it or write algorithm: LeakyBucket instead of '' + self.algorithm'
+                    message: 'queueSize applies only to LeakyBucket; remove queueSize,
+                      or set algorithm: LeakyBucket'
+                    messageExpression: '''queueSize applies only to LeakyBucket; remove
+                      queueSize, or set algorithm: LeakyBucket instead of '' + self.algorithm'
                     rule: self.algorithm == 'LeakyBucket' || !has(self.rate.queueSize)
                   - fieldPath: .rate.limit
-                    message: 'SlidingWindowLog remembers every request, 27 bytes each;
-                      write at most 100000 (2700 kB for each subject) or algorithm:
+                    message: 'SlidingWindowLog stores 27 bytes per request; use a
+                      limit of at most 100000 (2700 kB per key), or set algorithm:
                       SlidingWindowCounter'
-                    messageExpression: '''SlidingWindowLog remembers every request,
-                      here up to %d kB for each subject; write at most 100000, or
-                      algorithm: SlidingWindowCounter''.format([(self.rate.limit *
-                      27 + 999) / 1000])'
+                    messageExpression: '''SlidingWindowLog stores every request, here
+                      up to %d kB per key; use a limit of at most 100000, or set algorithm:
+                      SlidingWindowCounter''.format([(self.rate.limit * 27 + 999)
+                      / 1000])'
                     rule: self.algorithm != 'SlidingWindowLog' || self.rate.limit
                       <= 100000
                   - fieldPath: .cost
-                    message: a request of this cost can never pass; write at most
-                      rate.burst, or rate.queueSize + 1, or rate.limit where there
-                      is neither
+                    message: a request with this cost can never be allowed; use at
+                      most rate.burst, or rate.queueSize + 1, or rate.limit if neither
+                      is set
                     messageExpression: 'has(self.rate.queueSize) ? ''a request of
-                      cost %d can never pass; write at most %d, or raise rate.queueSize''.format([self.cost,
-                      self.rate.queueSize + 1]) : has(self.rate.burst) ? ''a request
-                      of cost %d can never pass; write at most %d, or raise rate.burst''.format([self.cost,
-                      self.rate.burst]) : ''a request of cost %d can never pass; write
-                      at most %d, or raise rate.limit''.format([self.cost, self.rate.limit])'
+                      cost %d can never be allowed; use a cost of at most %d, or raise
+                      rate.queueSize''.format([self.cost, self.rate.queueSize + 1])
+                      : has(self.rate.burst) ? ''a request of cost %d can never be
+                      allowed; use a cost of at most %d, or raise rate.burst''.format([self.cost,
+                      self.rate.burst]) : ''a request of cost %d can never be allowed;
+                      use a cost of at most %d, or raise rate.limit''.format([self.cost,
+                      self.rate.limit])'
                     rule: '!has(self.cost) || self.rate.limit < 1 || self.cost <=
                       (has(self.rate.queueSize) ? self.rate.queueSize + 1 : has(self.rate.burst)
                       ? self.rate.burst : self.rate.limit)'
                   - fieldPath: .key
-                    message: 'from: PathTemplate counts by the patterns of when.paths;
-                      write for example when: {paths: ["/users/{id}"]}'
+                    message: 'from: PathTemplate requires patterns in when.paths;
+                      set them, for example when: {paths: ["/users/{id}"]}'
                     rule: '!self.key.exists(k, k.from == ''PathTemplate'') || (has(self.when)
                       && has(self.when.paths))'
                 description: Limits by name.
@@ -390,52 +402,53 @@ spec:
                 minProperties: 1
                 type: object
                 x-kubernetes-validations:
-                - message: names are at most 63 lower-case letters, digits and '-',
-                    for example per-user
-                  messageExpression: '''not a name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
-                    + ''; write at most 63 lower-case letters, digits and \''-\'',
-                    for example per-user'''
+                - message: limit names must be at most 63 lower-case letters, digits
+                    and '-', for example per-user
+                  messageExpression: '''invalid limit name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
+                    + ''; use at most 63 lower-case letters, digits and \''-\'', for
+                    example per-user'''
                   rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
               mode:
                 default: Enforce
-                description: 'Enforce: over the limit is rejected; Shadow: it is counted
-                  and reported, never rejected. Default: Enforce.'
+                description: 'Enforce: requests over the limit are rejected. Shadow:
+                  requests over the limit are counted and reported, but never rejected.
+                  Default: Enforce.'
                 enum:
                 - Enforce
                 - Shadow
                 type: string
               reportTopKeys:
                 default: true
-                description: 'Whether status.limits names the subjects that were rejected
-                  most. Write false where keys are personal data or secrets, such
-                  as addresses of clients or API keys, that readers of this policy
-                  must not see. Default: true.'
+                description: 'Whether status.limits lists the keys with the most rejections.
+                  Set to false if keys are personal data or secrets that readers of
+                  this policy must not see, such as client addresses or API keys.
+                  Default: true.'
                 type: boolean
               suspend:
-                description: 'true switches the policy off, without a restart of anything:
-                  its limits let all requests through, and count on as in mode Shadow.
-                  Default: false.'
+                description: 'Set to true to disable the policy without restarting
+                  any pod. Its limits then allow all requests and keep counting, as
+                  in Shadow mode. Default: false.'
                 type: boolean
               targetRefs:
-                description: Workloads in the namespace of this policy that it applies
-                  to.
+                description: The workloads that the policy applies to, in the namespace
+                  of the policy.
                 items:
                   properties:
                     group:
                       default: apps
-                      description: 'API group of the workload. Default: apps. Any
-                        other group needs a selector, for example argoproj.io for
-                        a Rollout.'
+                      description: 'API group of the workload, for example argoproj.io
+                        for a Rollout. Any group other than apps requires a selector.
+                        Default: apps.'
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
-                      - message: write the group alone, without a version, such as
+                      - message: use only the API group, without a version, such as
                           apps
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     kind:
                       description: 'Kind of the workload: Deployment, StatefulSet
-                        or DaemonSet; with another group any kind that has pods, for
-                        example Rollout.'
+                        or DaemonSet. With another group, any kind that has pods,
+                        for example Rollout.'
                       maxLength: 63
                       pattern: ^[A-Z][A-Za-z0-9]*$
                       type: string
@@ -445,13 +458,13 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'write the name alone, as kubectl get shows it: in
-                          lower case, without kind, namespace and blanks'
+                      - message: 'use only the name, as kubectl get shows it: in lower
+                          case, without kind, namespace or spaces'
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     selector:
-                      description: Labels of the workload's pods, as in its own spec.selector;
-                        for kinds outside the group apps only. The policy takes effect
-                        when there is such a pod.
+                      description: Label selector for the workload's pods, as in the
+                        workload's spec.selector. Only for kinds outside the group
+                        apps. The policy takes effect when a matching pod exists.
                       properties:
                         matchExpressions:
                           items:
@@ -477,33 +490,31 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .kind
-                    message: of group apps a Deployment, StatefulSet or DaemonSet
-                      can be selected; another kind needs its own group and a selector
-                      of its pods
-                    messageExpression: '''no policy can select a '' + self.kind +
-                      '' of group apps; write kind: Deployment, StatefulSet or DaemonSet,
-                      or the group of the kind and a selector of its pods'''
+                    message: in group apps, only a Deployment, StatefulSet or DaemonSet
+                      can be selected; for another kind, set its group and a pod selector
+                    messageExpression: '''a policy cannot select a '' + self.kind
+                      + '' of group apps; set kind: Deployment, StatefulSet or DaemonSet,
+                      or set the group of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
-                    message: pods of a kind outside the group apps are found by their
-                      labels; write a selector
-                    messageExpression: '''the pods of a '' + self.kind + '' of this
-                      group are found by labels; write selector: {matchLabels: {app:
+                    message: a kind outside the group apps requires a pod selector;
+                      set selector
+                    messageExpression: '''a '' + self.kind + '' outside the group
+                      apps requires a pod selector; set selector: {matchLabels: {app:
                       '' + self.name + ''}}'' + (self.kind in [''Deployment'', ''StatefulSet'',
-                      ''DaemonSet''] ? '', or leave out the group'' : '''')'
+                      ''DaemonSet''] ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
                     rule: self.group == 'apps' || has(self.selector)
                   - fieldPath: .selector
-                    message: selector belongs to kinds outside the group apps; remove
-                      it, or write the group of the kind
-                    messageExpression: '''a '' + self.kind + '' of group apps is found
-                      by its name; remove the selector, or write the group of the
-                      kind'''
+                    message: selector applies only to kinds outside the group apps;
+                      remove selector, or set the group of the kind
+                    messageExpression: '''a '' + self.kind + '' of group apps is selected
+                      by name; remove the selector, or set the group of the kind'''
                     rule: self.group != 'apps' || !has(self.selector)
                   - fieldPath: .selector
-                    message: an empty selector would mean every pod; write matchLabels
-                      with the labels of the workload's pods
+                    message: an empty selector would match every pod; set matchLabels
+                      to the labels of the workload's pods
                     rule: '!has(self.selector) || (has(self.selector.matchLabels)
                       && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
                       && size(self.selector.matchExpressions) > 0)'
@@ -521,34 +532,37 @@ spec:
             - targetRefs
             type: object
           status:
-            description: What became of the RateLimitPolicy, as last observed by the
+            description: The state of the RateLimitPolicy, as last observed by the
               operator.
             properties:
               caches:
-                description: What the caches did lately, those that were used.
+                description: Recent metrics of the caches that were used.
                 items:
                   properties:
                     hitRatePercent:
-                      description: Hits in percent of all reads, in the minute before
-                        lastReported, over all live instances.
+                      description: Hits as a percentage of all reads in the minute
+                        before lastReported, across all live instances.
                       type: integer
                     lastReported:
-                      description: When these figures were collected (RFC 3339). They
-                        are written at most once a minute, and only if they change.
+                      description: Time when these metrics were collected (RFC 3339).
+                        They are updated at most once a minute, and only when they
+                        change.
                       type: string
                     loads:
-                      description: Loads by a miss in that minute, to two significant
-                        digits.
+                      description: Number of loads caused by misses in the minute
+                        before lastReported, rounded to two significant digits.
                       type: integer
                     name:
                       description: Name of the cache.
                       type: string
                     reads:
-                      description: Reads in that minute, to two significant digits.
+                      description: Number of reads in the minute before lastReported,
+                        rounded to two significant digits.
                       type: integer
                     stampedesAverted:
-                      description: Misses that waited for the load of another in that
-                        minute, to two significant digits.
+                      description: Number of misses that waited for another caller's
+                        load in the minute before lastReported, rounded to two significant
+                        digits.
                       type: integer
                   required:
                   - name
@@ -558,13 +572,15 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               conditions:
-                description: 'Conditions: Accepted, Enforced; NotIntercepted while
-                  requests reach a workload past the sidecar that its pods ask for;
-                  ResponsesNotCached if sidecars do not cache answers to requests
-                  with cookies, and the policy does not say whether they should; ValuesNotCached
-                  while applications report values or keys that they cannot cache;
-                  Suspended while spec.suspend is true; CachesNotEmptied while what
-                  the annotation redtier.io/empty asks for can''t be done.'
+                description: 'Conditions: Accepted and Enforced. Also present while
+                  they apply: NotIntercepted (requests bypass the sidecar that the
+                  workload''s pods request), ResponsesNotCached (sidecars do not cache
+                  responses to requests with cookies, and the policy does not specify
+                  whether they should), ValuesNotCached (applications report values
+                  or keys that they cannot cache), Suspended (spec.suspend is true)
+                  and CachesNotEmptied (the purge requested with the annotation redtier.io/empty
+                  cannot be performed). The API reference lists all conditions and
+                  their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -587,13 +603,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: The whole messages of those conditions that have a short
-                  one. They stay as long as the condition says the same.
+                description: The full messages of conditions whose message was truncated.
+                  An entry is kept as long as its condition is unchanged.
                 items:
                   properties:
                     message:
-                      description: All that is to be said of it, with the commands
-                        that help.
+                      description: The full message of the condition, including commands
+                        for diagnosis and repair.
                       type: string
                     type:
                       description: Type of the condition.
@@ -611,13 +627,16 @@ spec:
                 items:
                   properties:
                     bindingSecret:
-                      description: Secret with what the workload needs to connect.
+                      description: Name of the Secret with the connection details
+                        for the workload.
                       type: string
                     configMap:
-                      description: ConfigMap with the policy document (key policies.json).
+                      description: Name of the ConfigMap that contains the policy
+                        document (key policies.json).
                       type: string
                     generation:
-                      description: Number of that document; each one has the next.
+                      description: Sequence number of the document identified by revision.
+                        It increases by one with each document.
                       type: integer
                     kind:
                       description: Kind of the workload.
@@ -627,12 +646,12 @@ spec:
                       type: string
                     revision:
                       description: First 12 hex digits of the hash of the first document
-                        that holds this policy as it is now; later ones differ in
-                        other policies.
+                        that contains the current version of this policy. Later documents
+                        differ only in other policies.
                       type: string
                     since:
-                      description: When this policy came into force as it is now,
-                        for this workload.
+                      description: Time when the current version of this policy took
+                        effect for this workload.
                       type: string
                   required:
                   - kind
@@ -644,72 +663,77 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               emptied:
-                description: Which caches were emptied last because the annotation
-                  redtier.io/empty of a CachePolicy asked for it.
+                description: The last cache purge requested with the annotation redtier.io/empty
+                  on a CachePolicy.
                 properties:
                   caches:
-                    description: Names of the caches that were emptied.
+                    description: Names of the purged caches.
                     items:
                       type: string
                     type: array
                   request:
-                    description: Value of the annotation redtier.io/empty that this
-                      was done for.
+                    description: The value of the annotation redtier.io/empty that
+                      requested the purge.
                     type: string
                   time:
-                    description: When it was done. No instance serves what was cached
-                      before for more than a second longer.
+                    description: Time of the purge. Instances stop serving the purged
+                      values within one second.
                     type: string
                 type: object
               instances:
-                description: How many instances run the published revision.
+                description: How many instances have loaded the published revision.
                 properties:
                   loaded:
-                    description: Live instances that run the published revision.
+                    description: Number of live instances that have loaded the published
+                      revision.
                     type: integer
                   summary:
-                    description: loaded/total, as kubectl get shows it.
+                    description: The text loaded/total, as shown by kubectl get.
                     type: string
                   total:
-                    description: 'Live instances: those that reported in the last
-                      30 s.'
+                    description: Number of live instances, that is, instances that
+                      reported in the last 30 s.
                     type: integer
                 type: object
               limits:
-                description: What the limits decided lately, those that were used.
+                description: Recent metrics of the limits that were used.
                 items:
                   properties:
                     allowed:
-                      description: Requests allowed in the minute before lastReported,
-                        over all live instances, to two significant digits.
+                      description: Number of requests allowed in the minute before
+                        lastReported, across all live instances, rounded to two significant
+                        digits.
                       type: integer
                     lastReported:
-                      description: When these figures were collected (RFC 3339). They
-                        are written at most once a minute, and only if they change.
+                      description: Time when these metrics were collected (RFC 3339).
+                        They are updated at most once a minute, and only when they
+                        change.
                       type: string
                     name:
                       description: Name of the limit.
                       type: string
                     rejected:
-                      description: Requests rejected in that minute, to two significant
-                        digits.
+                      description: Number of requests rejected in the minute before
+                        lastReported, rounded to two significant digits.
                       type: integer
                     shadowRejected:
-                      description: Requests that mode Shadow let pass in that minute,
-                        to two significant digits.
+                      description: Number of requests over the limit that Shadow mode
+                        allowed in the minute before lastReported, rounded to two
+                        significant digits.
                       type: integer
                     topKeys:
-                      description: 'The up to five subjects that were rejected most
-                        in that minute; not with reportTopKeys: false.'
+                      description: 'Up to five keys with the most rejections in the
+                        minute before lastReported. Omitted with reportTopKeys: false.'
                       items:
                         properties:
                           key:
-                            description: The subject as the limit's key makes it,
-                              for example the address of a client.
+                            description: The rate limit key, for example a client
+                              address.
                             type: string
                           rejected:
-                            description: How often it was rejected, or would have
-                              been in mode Shadow, at least, to two significant digits.
+                            description: Minimum number of requests with this key
+                              that were rejected, or would have been rejected in Shadow
+                              mode, rounded to two significant digits.
                             type: integer
                         required:
                         - key
@@ -723,12 +747,12 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: metadata.generation that this status describes.
+                description: The metadata.generation that this status describes.
                 type: integer
               revision:
-                description: Revision of the first policy document that holds this
-                  policy as it is now (of the first workload by name, where it selects
-                  several).
+                description: Revision of the first policy document that contains the
+                  current version of this policy. If the policy selects several workloads,
+                  this is the revision for the first workload by name.
                 type: string
             type: object
         required:

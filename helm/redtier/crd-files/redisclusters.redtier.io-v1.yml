@@ -65,31 +65,32 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: What the RedisCluster should be.
+            description: The desired state of the RedisCluster.
             properties:
               access:
                 default: {}
-                description: 'Who may point policies at this RedisCluster. Default:
-                  policies of its own namespace.'
+                description: 'Which namespaces can reference this RedisCluster in
+                  policies. Default: only the namespace of the RedisCluster.'
                 properties:
                   allowedNamespaces:
                     default: {}
                     description: 'Namespaces whose CachePolicies and RateLimitPolicies
-                      may name this resource. Default: only its own.'
+                      can reference this resource. Default: only the namespace of
+                      this resource.'
                     properties:
                       from:
                         default: Same
-                        description: 'Same: only its own namespace; All: every namespace;
-                          Selector: namespaces whose labels match selector. Default:
-                          Same.'
+                        description: 'Same: only the namespace of this resource. All:
+                          every namespace. Selector: namespaces whose labels match
+                          selector. Default: Same.'
                         enum:
                         - All
                         - Same
                         - Selector
                         type: string
                       selector:
-                        description: 'Label selector for namespaces; used with from:
-                          Selector only.'
+                        description: 'Label selector for namespaces. Applies only
+                          to from: Selector.'
                         properties:
                           matchExpressions:
                             items:
@@ -110,40 +111,42 @@ spec:
                             type: object
                         type: object
                         x-kubernetes-validations:
-                        - message: 'an empty selector means every namespace; write
-                            matchLabels, or from: All without a selector'
+                        - message: 'an empty selector matches every namespace; set
+                            matchLabels, or use from: All without a selector'
                           rule: (has(self.matchLabels) && size(self.matchLabels) >
                             0) || (has(self.matchExpressions) && size(self.matchExpressions)
                             > 0)
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .selector
-                      message: 'selector is needed with from: Selector and has no
-                        effect otherwise; write both or neither'
+                      message: 'selector is required with from: Selector and has no
+                        effect otherwise; set both or neither'
                       rule: '!has(self.from) || (self.from == ''Selector'') == has(self.selector)'
                 type: object
               auth:
                 default: {}
-                description: 'Password protection. Default: enabled, with a generated
+                description: 'Authentication settings. Default: enabled, with a generated
                   password.'
                 properties:
                   bindingUser:
-                    description: 'Whose login the Secret <name>-binding holds. Client:
-                      a user for apps, with all data and nothing that changes the
-                      server; Administrator: the default user, with all rights. Default:
-                      Client for new RedisClusters; one of an earlier operator keeps
-                      Administrator, and says so in status.'
+                    description: 'The user whose credentials are in the Secret <name>-binding.
+                      Client: a user for apps that can access all data but cannot
+                      reconfigure the server. Administrator: the default user, with
+                      all permissions. Default: Client for new RedisClusters. A RedisCluster
+                      created before this field existed keeps Administrator and reports
+                      that in its status.'
                     enum:
                     - Administrator
                     - Client
                     type: string
                   enabled:
                     default: true
-                    description: 'Whether a password is needed. Default: true.'
+                    description: 'Whether clients must authenticate with a password.
+                      Default: true.'
                     type: boolean
                   passwordSecretRef:
                     description: 'The password of the default user. Default: the operator
-                      makes one and keeps it in the Secret <name>-auth.'
+                      generates a password and stores it in the Secret <name>-auth.'
                     properties:
                       key:
                         default: password
@@ -152,79 +155,82 @@ spec:
                         minLength: 1
                         type: string
                       name:
-                        description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                        description: Name of the Secret. The Secret must have the
+                          label redtier.io/use=allowed.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     required:
                     - name
                     type: object
                   rotation:
-                    description: 'When the passwords that the operator makes are replaced,
-                      those of workloads too. Default: when it is asked for.'
+                    description: 'Rotation of the passwords that the operator generates,
+                      including those of workloads. Default: passwords are rotated
+                      only on request.'
                     properties:
                       every:
-                        description: 'How often they are replaced. Default: when the
-                          annotation redtier.io/rotate-passwords changes, and only
-                          then.'
+                        description: 'Interval between password rotations. Default:
+                          passwords are rotated only when the annotation redtier.io/rotate-passwords
+                          changes.'
                         maxLength: 28
                         pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                         type: string
                         x-kubernetes-validations:
-                        - message: write a duration from 1h to 8760h (a year), such
+                        - message: use a duration from 1h to 8760h (a year), such
                             as 720h
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             >= duration('1h') && duration(self) <= duration('8760h')
                       overlap:
                         default: 1h
-                        description: 'How long the previous password works beside
-                          the new one, for apps that have it still. Default: 1h.'
+                        description: 'How long the previous password remains valid
+                          after a rotation, for apps that still use it. Default: 1h.'
                         maxLength: 28
                         pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                         type: string
                         x-kubernetes-validations:
-                        - message: write a duration from 5m, in which all pods have
-                            the new one, to 720h, such as 1h
+                        - message: use a duration from 5m (the time for all pods to
+                            receive the new password) to 720h, such as 1h
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             >= duration('5m') && duration(self) <= duration('720h')
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .every
-                      message: 'every must be longer than overlap; write every: 720h
-                        and overlap: 1h'
+                      message: 'every must be longer than overlap; set for example
+                        every: 720h and overlap: 1h'
                       rule: '!has(self.every) || !has(self.overlap) || duration(self.every)
                         > duration(self.overlap)'
                   users:
-                    description: 'Users besides the default one, by name, with the
-                      rights that each is given. On every node within seconds of a
-                      change, without closing anybody else''s connection. Default:
-                      none.'
+                    description: 'ACL users in addition to the default user, each
+                      with its name and permissions. A change reaches every Redis
+                      node within seconds and does not close the connections of other
+                      users. Default: none.'
                     items:
                       properties:
                         channels:
                           description: 'Patterns of the pub/sub channels that the
-                            user may use, for example "news:*". Default: none.'
+                            user can use, for example "news:*". Default: none.'
                           items:
                             maxLength: 512
                             type: string
                           maxItems: 100
                           type: array
                           x-kubernetes-validations:
-                          - message: a pattern of channels has no blanks and is not
-                              empty; write for example "news:*"
+                          - message: a channel pattern must not be empty or contain
+                              spaces; use a pattern such as "news:*"
                             rule: self.all(c, c.matches('^[^[:space:][:cntrl:]]+$'))
-                          - message: write patterns without the & of Redis ACL, and
-                              with a * for the rest of the name, such as "news:*"
+                          - message: omit the & prefix of Redis ACL rules, and use
+                              * to match the rest of the channel name, such as "news:*"
                             rule: self.all(c, !c.startsWith('&') && !c.endsWith(':'))
                         commands:
-                          description: 'What the user may run, in order, as Redis
-                            ACL writes it: "+get" a command, "+@read" a category,
-                            "+config|get" a subcommand; the same with - takes it away
-                            again. See ACL CAT for the categories. At least one.'
+                          description: 'Commands that the user can run, as Redis ACL
+                            rules applied in order: "+get" allows a command, "+@read"
+                            a category and "+config|get" a subcommand. The prefix
+                            - removes the permission. ACL CAT lists the categories.
+                            At least one rule is required.'
                           items:
                             maxLength: 128
                             type: string
@@ -232,54 +238,54 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-validations:
-                          - message: write each command with + or - before it, for
-                              example "+get" or "+@read"
-                            messageExpression: '''not a rule about commands: '' +
-                              self.filter(c, !c.matches(''^[+-](@?[a-z0-9_.-]+)([|][a-z0-9_.:-]+)?$''))[0]
-                              + ''; write each with + or - before it, in lower case,
+                          - message: start each command rule with + or -, for example
+                              "+get" or "+@read"
+                            messageExpression: '''invalid command rule: '' + self.filter(c,
+                              !c.matches(''^[+-](@?[a-z0-9_.-]+)([|][a-z0-9_.:-]+)?$''))[0]
+                              + ''; start each rule with + or - and use lower case,
                               for example "+get" or "+@read"'''
                             rule: self.all(c, c.matches('^[+-](@?[a-z0-9_.-]+)([|][a-z0-9_.:-]+)?$'))
                         keys:
-                          description: 'Patterns of the keys that the user may touch,
-                            for example "reports:*"; "%R~catalog:*" only for reading.
-                            Default: none.'
+                          description: 'Patterns of the keys that the user can access,
+                            for example "reports:*", or "%R~catalog:*" for read-only
+                            access. Default: none.'
                           items:
                             maxLength: 512
                             type: string
                           maxItems: 100
                           type: array
                           x-kubernetes-validations:
-                          - message: a pattern of keys has no blanks and is not empty;
-                              write for example "reports:*"
+                          - message: a key pattern must not be empty or contain spaces;
+                              use a pattern such as "reports:*"
                             rule: self.all(k, k.matches('^[^[:space:][:cntrl:]]+$'))
-                          - message: a pattern that begins with % is written %R~pattern
-                              to allow reading, %W~pattern to allow writing; write
-                              for example "%R~catalog:*"
+                          - message: a key pattern that starts with % must be %R~pattern
+                              for read access or %W~pattern for write access, for
+                              example "%R~catalog:*"
                             rule: self.all(k, !k.startsWith('%') || k.matches('^%(R|W|RW)~.+'))
-                          - message: write patterns without the ~ of Redis ACL, and
-                              with a * for the rest of the key, such as "reports:*"
+                          - message: omit the ~ prefix of Redis ACL rules, and use
+                              * to match the rest of the key, such as "reports:*"
                             rule: self.all(k, !k.startsWith('~') && !k.endsWith(':'))
                         name:
-                          description: Name to log in with. Names that begin with
-                            redtier- are the operator's.
+                          description: The username. Names that start with redtier-
+                            are reserved for the operator.
                           maxLength: 63
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: a name has letters, digits and _ . - only and
-                              begins and ends with a letter or digit; write for example
-                              reports
+                          - message: a username can contain only letters, digits and
+                              _ . - and must start and end with a letter or digit,
+                              for example reports
                             rule: self.matches('^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$')
-                          - message: the user default has all rights, its password
-                              is that of spec.auth.passwordSecretRef; write another
+                          - message: the user default has all permissions and gets
+                              its password from spec.auth.passwordSecretRef; use another
                               name, for example reports
                             rule: self != 'default'
-                          - message: names that begin with redtier- are kept for the
-                              users that the operator makes; write another name, for
+                          - message: names that start with redtier- are reserved for
+                              users that the operator creates; use another name, for
                               example reports
                             rule: '!self.startsWith(''redtier-'')'
                         passwordSecretRef:
-                          description: The password.
+                          description: The Secret entry that contains the user's password.
                           properties:
                             key:
                               default: password
@@ -288,14 +294,14 @@ spec:
                               minLength: 1
                               type: string
                             name:
-                              description: Name of the Secret. It needs the label
-                                redtier.io/use=allowed.
+                              description: Name of the Secret. The Secret must have
+                                the label redtier.io/use=allowed.
                               maxLength: 253
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
-                              - message: 'write the name alone, as kubectl get shows
-                                  it: in lower case, without kind, namespace and blanks'
+                              - message: 'use only the name, as kubectl get shows
+                                  it: in lower case, without kind, namespace or spaces'
                                 rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                           required:
                           - name
@@ -314,96 +320,97 @@ spec:
                 x-kubernetes-validations:
                 - fieldPath: .passwordSecretRef
                   message: 'passwordSecretRef has no effect with enabled: false; remove
-                    it or write enabled: true'
+                    it, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !has(self.passwordSecretRef)'
                 - fieldPath: .users
-                  message: 'users have no effect with enabled: false, anybody may
-                    do anything then; remove them or write enabled: true'
+                  message: 'users have no effect with enabled: false, because every
+                    client then has full access; remove users, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !has(self.users) ||
                     size(self.users) == 0'
                 - fieldPath: .bindingUser
                   message: 'bindingUser has no effect with enabled: false; remove
-                    it or write enabled: true'
+                    it, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !has(self.bindingUser)'
               autoscaling:
-                description: 'Changes the number of shards or replicas by memory,
-                  processor and operations. Default: the numbers stay as they are
-                  written.'
+                description: 'Scales the number of shards or replicas based on memory
+                  usage, CPU usage and operations per second. Default: no autoscaling.'
                 properties:
                   cpuPercent:
                     default: 70
-                    description: 'How busy nodes are to be, in percent of one processor:
-                      a node does its work on one. Default: 70.'
+                    description: 'Target CPU usage of each Redis node, as a percentage
+                      of one core. Redis runs commands on a single core. Default:
+                      70.'
                     maximum: 90.0
                     minimum: 10.0
                     type: integer
                   dryRun:
                     default: false
-                    description: 'Whether the operator only says in the status what
-                      it would do. Default: false.'
+                    description: 'Whether the operator only reports its scaling decisions
+                      in the status, without applying them. Default: false.'
                     type: boolean
                   maxReplicas:
-                    description: The most replicas. With it the operator decides how
-                      many there are, and spec.replicas is where it begins. No default.
+                    description: Maximum number of replicas. When it is set, the operator
+                      chooses the number of replicas, starting from spec.replicas.
+                      No default.
                     maximum: 15.0
                     minimum: 1.0
                     type: integer
                   maxShards:
-                    description: The most shards. With it the operator decides how
-                      many there are, and spec.shards is where it begins; in mode
-                      Cluster only. No default.
+                    description: Maximum number of shards. When it is set, the operator
+                      chooses the number of shards, starting from spec.shards. Applies
+                      only to Cluster mode. No default.
                     maximum: 64.0
                     minimum: 3.0
                     type: integer
                   memoryPercent:
                     default: 80
-                    description: 'How full the primaries are to be, in percent of
-                      their memory for data. Default: 80.'
+                    description: 'Target memory usage of the primaries, as a percentage
+                      of their maxmemory. Default: 80.'
                     maximum: 90.0
                     minimum: 10.0
                     type: integer
                   minReplicas:
-                    description: 'The fewest replicas, in mode Cluster of each primary.
-                      Default: 1.'
+                    description: 'Minimum number of replicas (per primary in Cluster
+                      mode). Default: 1.'
                     maximum: 15.0
                     minimum: 1.0
                     type: integer
                   minShards:
-                    description: 'The fewest shards. Default: 3.'
+                    description: 'Minimum number of shards. Default: 3.'
                     maximum: 64.0
                     minimum: 3.0
                     type: integer
                   opsPerSecondPerNode:
-                    description: 'How many operations a second a node is to answer.
-                      Default: as many as its processor can.'
+                    description: 'Target number of operations per second for each
+                      Redis node. Default: no target; only CPU usage limits the load.'
                     minimum: 1.0
                     type: integer
                   scaleInCooldown:
                     default: 300s
-                    description: 'How long after a change there may be fewer nodes.
+                    description: 'Minimum time between any scaling and the next scale-in.
                       Default: 300s.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 10s to 24h, such as 300s
+                    - message: use a duration from 10s to 24h, such as 300s
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('10s') && duration(self) <= duration('24h')
                   scaleOutCooldown:
                     default: 60s
-                    description: 'How long after there are fewer nodes there may be
-                      more again. Default: 60s.'
+                    description: 'Minimum time between a scale-in and the next scale-out.
+                      Default: 60s.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 10s to 24h, such as 60s
+                    - message: use a duration from 10s to 24h, such as 60s
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('10s') && duration(self) <= duration('24h')
                 type: object
                 x-kubernetes-validations:
-                - message: 'nothing is scaled without a maximum; write maxShards:
-                    10 or maxReplicas: 5'
+                - message: 'autoscaling requires a maximum; set maxShards or maxReplicas,
+                    for example maxShards: 10 or maxReplicas: 5'
                   rule: has(self.maxShards) || has(self.maxReplicas)
                 - fieldPath: .maxShards
                   message: minShards (default 3) must not be above maxShards
@@ -414,83 +421,80 @@ spec:
                   rule: '!has(self.maxReplicas) || (has(self.minReplicas) ? self.minReplicas
                     : 1) <= self.maxReplicas'
               backup:
-                description: 'Backups by schedule. Default: none.'
+                description: 'Scheduled backups. Default: none.'
                 properties:
                   destination:
-                    description: Where backups are kept; also those that are made
-                      by hand, unless they say otherwise.
+                    description: Where backups are stored. Manually created RedisBackups
+                      also use this destination unless they set their own.
                     properties:
                       pvc:
-                        description: A volume of this namespace.
+                        description: A PersistentVolumeClaim in the same namespace.
                         properties:
                           claimName:
-                            description: 'Name of a PersistentVolumeClaim in this
-                              namespace. It is yours: nothing here deletes it.'
+                            description: Name of a PersistentVolumeClaim in the same
+                              namespace. Redtier never deletes the claim.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - claimName
                         type: object
                       s3:
-                        description: A bucket of Amazon S3, or of any storage that
-                          speaks its protocol.
+                        description: A bucket in Amazon S3 or in S3-compatible storage.
                         properties:
                           bucket:
-                            description: Name of the bucket. It has to be there.
+                            description: Name of the bucket. The bucket must exist.
                             maxLength: 63
                             minLength: 3
                             type: string
                             x-kubernetes-validations:
-                            - message: write the name of the bucket alone, such as
-                                backups; folders go to prefix
+                            - message: use only the bucket name, such as backups;
+                                put directories in prefix
                               rule: self.matches('^[a-z0-9][a-z0-9.-]*[a-z0-9]$')
                           caSecretRef:
-                            description: 'Secret with the authority of the storage''s
-                              certificate as ca.crt. Default: those that browsers
-                              trust.'
+                            description: 'Secret with the CA of the storage''s certificate
+                              as ca.crt. Default: public CAs are trusted.'
                             properties:
                               name:
-                                description: Name of the Secret. It needs the label
-                                  redtier.io/use=allowed.
+                                description: Name of the Secret. The Secret must have
+                                  the label redtier.io/use=allowed.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'write the name alone, as kubectl get shows
-                                    it: in lower case, without kind, namespace and
-                                    blanks'
+                                - message: 'use only the name, as kubectl get shows
+                                    it: in lower case, without kind, namespace or
+                                    spaces'
                                   rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                             required:
                             - name
                             type: object
                           endpoint:
-                            description: 'Address of a storage other than Amazon''s,
-                              such as https://minio.storage.svc:9000. Default: Amazon''s
-                              of the region.'
+                            description: 'URL of S3-compatible storage, such as https://minio.storage.svc:9000.
+                              Default: the Amazon S3 endpoint of the region.'
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
-                            - message: write the address with its scheme and without
-                                the bucket, such as https://minio.storage.svc:9000
+                            - message: use a URL with a scheme and without the bucket,
+                                such as https://minio.storage.svc:9000
                               rule: self.matches('^https?://[^/[:space:]]+/?$')
                           pathStyle:
-                            description: 'Whether the bucket is a part of the path
-                              and not of the host name. Default: true where endpoint
-                              is given.'
+                            description: 'Whether to use path-style URLs, with the
+                              bucket in the path instead of the host name. Default:
+                              true if endpoint is set.'
                             type: boolean
                           prefix:
-                            description: 'Folder in the bucket, such as production/redis.
+                            description: 'Directory in the bucket, such as production/redis.
                               Default: none.'
                             maxLength: 256
                             type: string
                             x-kubernetes-validations:
-                            - message: write the folder without / at its beginning
-                                and end, such as production/redis
+                            - message: use a directory without a leading or trailing
+                                /, such as production/redis
                               rule: '!self.startsWith(''/'') && !self.endsWith(''/'')'
                           region:
                             default: us-east-1
@@ -500,19 +504,19 @@ spec:
                             type: string
                           secretRef:
                             description: 'Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
-                              Default: what the cloud gives to pods, such as an instance
-                              profile.'
+                              Default: the credentials that the cloud provides to
+                              pods, such as an instance profile.'
                             properties:
                               name:
-                                description: Name of the Secret. It needs the label
-                                  redtier.io/use=allowed.
+                                description: Name of the Secret. The Secret must have
+                                  the label redtier.io/use=allowed.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'write the name alone, as kubectl get shows
-                                    it: in lower case, without kind, namespace and
-                                    blanks'
+                                - message: 'use only the name, as kubectl get shows
+                                    it: in lower case, without kind, namespace or
+                                    spaces'
                                   rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                             required:
                             - name
@@ -534,13 +538,13 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'write one place: pvc: {claimName: backups}, or s3:
-                        {bucket: backups}'
+                    - message: 'set exactly one destination: pvc: {claimName: backups},
+                        or s3: {bucket: backups}'
                       rule: has(self.pvc) != has(self.s3)
                   retention:
                     default: {}
-                    description: 'How many backups are kept. Default: the last 5 that
-                      were verified.'
+                    description: 'How many backups are kept. Default: the last 5 verified
+                      backups.'
                     properties:
                       count:
                         default: 5
@@ -550,34 +554,33 @@ spec:
                         minimum: 1.0
                         type: integer
                       maxAge:
-                        description: 'Age from which they are deleted, such as 720h
-                          for 30 days. Default: none.'
+                        description: 'Age at which backups are deleted, such as 720h
+                          for 30 days. Default: no age limit.'
                         maxLength: 28
                         pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                         type: string
                         x-kubernetes-validations:
-                        - message: write a duration greater than zero, such as 500ms,
+                        - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             > duration('0s')
                     type: object
                   schedule:
                     default: 0 3 * * *
-                    description: 'When to begin, in the syntax of a CronJob: minute,
-                      hour, day of the month, month, day of the week; 0 3 * * * is
-                      every night at 3. Default: 0 3 * * *.'
+                    description: 'When backups start, in cron syntax as in a CronJob:
+                      minute, hour, day of the month, month, day of the week. For
+                      example, 0 3 * * * is every day at 03:00. Default: 0 3 * * *.'
                     maxLength: 128
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write five fields: minute, hour, day of the month,
-                        month, day of the week, such as 0 3 * * *; or a macro such
-                        as @daily'
+                    - message: 'use five fields: minute, hour, day of the month, month,
+                        day of the week, such as 0 3 * * *; or a macro such as @daily'
                       rule: self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly))
                         *$')
                   suspend:
                     default: false
-                    description: 'Whether no backups are made by schedule now. Default:
+                    description: 'Whether scheduled backups are suspended. Default:
                       false.'
                     type: boolean
                   timeZone:
@@ -589,66 +592,66 @@ spec:
                     type: string
                   window:
                     default: 2h
-                    description: 'How long a backup may take, and how late it may
-                      begin. One that is not done by then is given up. Default: 2h.'
+                    description: 'Maximum duration of a backup, and maximum delay
+                      of its start. A backup that has not finished within this time
+                      is aborted. Default: 2h.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 1m to 168h (a week), such as
-                        2h
+                    - message: use a duration from 1m to 168h (a week), such as 2h
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                 required:
                 - destination
                 type: object
               cluster:
-                description: 'How the nodes work together in mode Cluster. Default:
-                  see its fields.'
+                description: 'Redis Cluster settings, for Cluster mode. Default: the
+                  defaults of the nested fields.'
                 properties:
                   nodeTimeout:
                     default: 5s
-                    description: 'Time without an answer after which nodes take one
-                      of them for failed, and promote a replica in its place. From
-                      1s to 5m. Default: 5s.'
+                    description: 'Time without a response after which the other Redis
+                      nodes consider a node failed and promote one of its replicas.
+                      From 1s to 5m. Default: 5s.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 1s to 5m, such as 5s or 15s;
-                        with less, a short pause of the network is a failover
+                    - message: use a duration from 1s to 5m, such as 5s or 15s; with
+                        a shorter timeout, a brief network interruption causes a failover
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('5m')
                   requireFullCoverage:
                     default: false
-                    description: 'Whether all nodes refuse every request while some
-                      slots have no primary, instead of those slots alone. Default:
-                      false.'
+                    description: 'Whether all Redis nodes reject every request while
+                      any slot has no primary. If false, only requests for the affected
+                      slots fail. Default: false.'
                     type: boolean
                 type: object
               config:
                 additionalProperties:
                   maxLength: 4096
                   type: string
-                description: 'Redis directives by name, for example tcp-keepalive:
-                  "300". Directives that other fields of this resource own are refused.
-                  Default: none.'
+                description: 'Redis configuration directives by name, for example
+                  tcp-keepalive: "300". Directives that other fields of this resource
+                  control are rejected. Default: none.'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: directives are written in lower case as Redis spells them,
+                - message: directive names must be in lower case, as in redis.conf,
                     for example tcp-keepalive
-                  messageExpression: '''not a directive: '' + self.filter(k, !k.matches(''^[a-z][a-z0-9_-]*$''))[0]
-                    + ''; write directives in lower case as Redis spells them, for
-                    example tcp-keepalive'''
+                  messageExpression: '''invalid directive name: '' + self.filter(k,
+                    !k.matches(''^[a-z][a-z0-9_-]*$''))[0] + ''; use lower-case names
+                    as in redis.conf, for example tcp-keepalive'''
                   rule: self.all(k, k.matches('^[a-z][a-z0-9_-]*$'))
-                - message: a directive here is set by spec.memory; remove it from
-                    config
+                - message: one of these directives is set by spec.memory; remove it
+                    from config
                   messageExpression: '[''maxmemory'', ''maxmemory-policy''].filter(d,
                     d in self)[0] + '' is set by spec.memory; remove it from config'''
                   rule: '![''maxmemory'', ''maxmemory-policy''].exists(d, d in self)'
-                - message: a directive here is set by spec.persistence; remove it
-                    from config
+                - message: one of these directives is set by spec.persistence; remove
+                    it from config
                   messageExpression: '[''appendonly'', ''appendfilename'', ''appenddirname'',
                     ''save'', ''dir'', ''dbfilename'', ''rdb-del-sync-files''].filter(d,
                     d in self)[0] + '' is set by spec.persistence; remove it from
@@ -656,32 +659,33 @@ spec:
                   rule: '![''appendonly'', ''appendfilename'', ''appenddirname'',
                     ''save'', ''dir'', ''dbfilename'', ''rdb-del-sync-files''].exists(d,
                     d in self)'
-                - message: a directive here is set by spec.auth; remove it from config
+                - message: one of these directives is set by spec.auth; remove it
+                    from config
                   messageExpression: '[''requirepass'', ''masterauth'', ''masteruser'',
                     ''user'', ''aclfile''].filter(d, d in self)[0] + '' is set by
                     spec.auth; remove it from config'''
                   rule: '![''requirepass'', ''masterauth'', ''masteruser'', ''user'',
                     ''aclfile''].exists(d, d in self)'
-                - message: a directive here is owned by the operator; remove it from
-                    config
+                - message: one of these directives is managed by the operator; remove
+                    it from config
                   messageExpression: (['bind', 'bind-source-addr', 'port', 'unixsocket',
                     'unixsocketperm', 'protected-mode', 'daemonize', 'supervised',
                     'pidfile', 'logfile', 'syslog-enabled', 'replicaof', 'slaveof',
                     'replica-priority', 'replica-read-only', 'sentinel', 'set-proc-title',
                     'proc-title-template'].filter(d, d in self) + self.filter(d, d.matches('^(tls-|cluster-|replica-announce|slave-announce)')))[0]
-                    + ' is owned by the operator; remove it from config'
+                    + ' is managed by the operator; remove it from config'
                   rule: '![''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
                     ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
                     ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
                     ''replica-priority'', ''replica-read-only'', ''sentinel'', ''set-proc-title'',
                     ''proc-title-template''].exists(d, d in self) && !self.exists(d,
                     d.matches(''^(tls-|cluster-|replica-announce|slave-announce)''))'
-                - message: a directive here would let a configuration run code or
-                    bypass protection, so it is not allowed; remove it from config
+                - message: one of these directives is not allowed, because it could
+                    run code or bypass security controls; remove it from config
                   messageExpression: '[''include'', ''loadmodule'', ''rename-command'',
                     ''enable-protected-configs'', ''enable-debug-command'', ''enable-module-command''].filter(d,
-                    d in self)[0] + '' would let a configuration run code or bypass
-                    protection, so it is not allowed; remove it from config'''
+                    d in self)[0] + '' is not allowed, because it could run code or
+                    bypass security controls; remove it from config'''
                   rule: '![''include'', ''loadmodule'', ''rename-command'', ''enable-protected-configs'',
                     ''enable-debug-command'', ''enable-module-command''].exists(d,
                     d in self)'
@@ -691,27 +695,29 @@ spec:
                   rule: (!has(self.primaryauth) || (oldSelf.hasValue() && has(oldSelf.value().primaryauth)))
                     && (!has(self.primaryuser) || (oldSelf.hasValue() && has(oldSelf.value().primaryuser)))
               exporter:
-                description: 'Prometheus metrics of each Redis, by redis_exporter
-                  in pods of its own: Redis does not restart for it. Default: none.'
+                description: 'Prometheus metrics for each Redis node. redis_exporter
+                  runs in separate pods, so enabling it does not restart Redis. Default:
+                  none.'
                 properties:
                   enabled:
                     default: true
-                    description: 'Whether there is one. Default: true.'
+                    description: 'Whether the exporter is enabled. Default: true.'
                     type: boolean
                   image:
-                    description: 'Container image of redis_exporter, 1.83 or later.
-                      Default: the one that the operator is given by its chart.'
+                    description: 'Container image of redis_exporter, version 1.83
+                      or later. Default: the value exporterImage of the operator''s
+                      Helm chart.'
                     maxLength: 512
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write an image as registry/name:tag, without https://
-                        and blanks, such as registry.example.com/redis_exporter:v1.86.0
+                    - message: use the form registry/name:tag, without https:// or
+                        spaces, such as registry.example.com/redis_exporter:v1.86.0
                       rule: self.matches('^[^[:space:]]*$') && !self.contains('://')
                   resources:
-                    description: 'CPU and memory of each exporter (requests and limits).
-                      Default: it requests 10m of CPU and 24Mi of memory, and may
-                      use 96Mi.'
+                    description: 'CPU and memory requests and limits of each exporter.
+                      Default: requests of 10m CPU and 24Mi memory, and a memory limit
+                      of 96Mi.'
                     properties:
                       limits:
                         additionalProperties:
@@ -719,25 +725,25 @@ spec:
                           - type: integer
                           - type: string
                           x-kubernetes-int-or-string: true
-                        description: 'Most that the container may use, by resource
-                          name, for example memory: 1Gi.'
+                        description: 'Maximum resources that the container can use,
+                          by resource name, for example memory: 1Gi.'
                         maxProperties: 16
                         type: object
                         x-kubernetes-validations:
-                        - message: 'write each as a quantity, for example cpu: 500m
-                            or memory: 1Gi'
+                        - message: 'each value must be a quantity, for example cpu:
+                            500m or memory: 1Gi'
                           rule: self.all(r, type(self[r]) == int || (type(self[r])
                             == string && isQuantity(self[r])))
-                        - message: 'resources are named cpu and memory, in lower case;
-                            write for example memory: 1Gi'
+                        - message: 'resource names are cpu and memory, in lower case,
+                            for example memory: 1Gi'
                           rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
                             || r.startsWith('hugepages-') || r.contains('/'))
                         - message: 'memory is in bytes, and m means a thousandth;
-                            write at least 1Mi, for example memory: 512Mi'
+                            use at least 1Mi, for example memory: 512Mi'
                           rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
                             || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
                         - message: 'cpu is in cores, from 0 to less than 100; for
-                            half a core write cpu: 500m'
+                            half a core, set cpu: 500m'
                           rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
                             || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                       requests:
@@ -746,64 +752,65 @@ spec:
                           - type: integer
                           - type: string
                           x-kubernetes-int-or-string: true
-                        description: 'What is kept free for the container, by resource
+                        description: 'Resources reserved for the container, by resource
                           name, for example cpu: 500m.'
                         maxProperties: 16
                         type: object
                         x-kubernetes-validations:
-                        - message: 'write each as a quantity, for example cpu: 500m
-                            or memory: 1Gi'
+                        - message: 'each value must be a quantity, for example cpu:
+                            500m or memory: 1Gi'
                           rule: self.all(r, type(self[r]) == int || (type(self[r])
                             == string && isQuantity(self[r])))
-                        - message: 'resources are named cpu and memory, in lower case;
-                            write for example memory: 1Gi'
+                        - message: 'resource names are cpu and memory, in lower case,
+                            for example memory: 1Gi'
                           rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
                             || r.startsWith('hugepages-') || r.contains('/'))
                         - message: 'memory is in bytes, and m means a thousandth;
-                            write at least 1Mi, for example memory: 512Mi'
+                            use at least 1Mi, for example memory: 512Mi'
                           rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
                             || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
                         - message: 'cpu is in cores, from 0 to less than 100; for
-                            half a core write cpu: 500m'
+                            half a core, set cpu: 500m'
                           rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
                             || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                     type: object
                 type: object
               externalAccess:
-                description: 'Lets clients outside Kubernetes in. Default: it does
-                  not.'
+                description: 'Exposes Redis to clients outside Kubernetes. Default:
+                  not exposed.'
                 properties:
                   annotations:
                     additionalProperties:
                       maxLength: 4096
                       type: string
-                    description: 'Annotations of the Service, by which clouds are
-                      told more of it. Default: none.'
+                    description: 'Annotations to add to the Service, for example to
+                      configure a cloud load balancer. Default: none.'
                     maxProperties: 32
                     type: object
                   host:
-                    description: 'Name or address by which clients get there, such
-                      as redis.example.com. Default: the address of the load balancer;
-                      with NodePort that of a Kubernetes node.'
+                    description: 'Host name or IP address that external clients connect
+                      to, such as redis.example.com. Default: the address of the load
+                      balancer, or with NodePort the address of a Kubernetes node.'
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write a name or an address alone, without port and
-                        redis://, such as redis.example.com
+                    - message: use only a host name or IP address, without a port
+                        or redis://, such as redis.example.com
                       rule: self.matches('^([0-9a-z]([0-9a-z-]*[0-9a-z])?[.])*[a-z]([0-9a-z-]*[0-9a-z])?$')
                         || self.matches('^((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])$')
                         || self.matches('^([0-9a-f]{1,4}:){7}[0-9a-f]{1,4}$') || (self.matches('^([0-9a-f]{1,4}(:[0-9a-f]{1,4}){0,5})?::([0-9a-f]{1,4}(:[0-9a-f]{1,4}){0,5})?$')
                         && !self.matches('^([^:]*:){8}'))
                   replicas:
                     default: 2
-                    description: 'Number of pods that lead clients in. Default: 2.'
+                    description: 'Number of gateway pods, which proxy external connections
+                      to Redis. Default: 2.'
                     maximum: 32.0
                     minimum: 1.0
                     type: integer
                   resources:
-                    description: 'CPU and memory of each of these pods (requests and
-                      limits). Default: those of a sidecar.'
+                    description: 'CPU and memory requests and limits of each gateway
+                      pod. Default: the same as for a sidecar.'
                     properties:
                       limits:
                         additionalProperties:
@@ -811,25 +818,25 @@ spec:
                           - type: integer
                           - type: string
                           x-kubernetes-int-or-string: true
-                        description: 'Most that the container may use, by resource
-                          name, for example memory: 1Gi.'
+                        description: 'Maximum resources that the container can use,
+                          by resource name, for example memory: 1Gi.'
                         maxProperties: 16
                         type: object
                         x-kubernetes-validations:
-                        - message: 'write each as a quantity, for example cpu: 500m
-                            or memory: 1Gi'
+                        - message: 'each value must be a quantity, for example cpu:
+                            500m or memory: 1Gi'
                           rule: self.all(r, type(self[r]) == int || (type(self[r])
                             == string && isQuantity(self[r])))
-                        - message: 'resources are named cpu and memory, in lower case;
-                            write for example memory: 1Gi'
+                        - message: 'resource names are cpu and memory, in lower case,
+                            for example memory: 1Gi'
                           rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
                             || r.startsWith('hugepages-') || r.contains('/'))
                         - message: 'memory is in bytes, and m means a thousandth;
-                            write at least 1Mi, for example memory: 512Mi'
+                            use at least 1Mi, for example memory: 512Mi'
                           rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
                             || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
                         - message: 'cpu is in cores, from 0 to less than 100; for
-                            half a core write cpu: 500m'
+                            half a core, set cpu: 500m'
                           rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
                             || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                       requests:
@@ -838,31 +845,31 @@ spec:
                           - type: integer
                           - type: string
                           x-kubernetes-int-or-string: true
-                        description: 'What is kept free for the container, by resource
+                        description: 'Resources reserved for the container, by resource
                           name, for example cpu: 500m.'
                         maxProperties: 16
                         type: object
                         x-kubernetes-validations:
-                        - message: 'write each as a quantity, for example cpu: 500m
-                            or memory: 1Gi'
+                        - message: 'each value must be a quantity, for example cpu:
+                            500m or memory: 1Gi'
                           rule: self.all(r, type(self[r]) == int || (type(self[r])
                             == string && isQuantity(self[r])))
-                        - message: 'resources are named cpu and memory, in lower case;
-                            write for example memory: 1Gi'
+                        - message: 'resource names are cpu and memory, in lower case,
+                            for example memory: 1Gi'
                           rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
                             || r.startsWith('hugepages-') || r.contains('/'))
                         - message: 'memory is in bytes, and m means a thousandth;
-                            write at least 1Mi, for example memory: 512Mi'
+                            use at least 1Mi, for example memory: 512Mi'
                           rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
                             || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
                         - message: 'cpu is in cores, from 0 to less than 100; for
-                            half a core write cpu: 500m'
+                            half a core, set cpu: 500m'
                           rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
                             || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                     type: object
                   sourceRanges:
-                    description: 'Networks whose clients the load balancer lets in,
-                      such as 203.0.113.0/24. Default: all networks.'
+                    description: 'Client networks that the load balancer allows, in
+                      CIDR notation, such as 203.0.113.0/24. Default: all networks.'
                     items:
                       maxLength: 64
                       type: string
@@ -870,11 +877,12 @@ spec:
                     minItems: 1
                     type: array
                     x-kubernetes-validations:
-                    - message: write each network with its length, such as 203.0.113.0/24
+                    - message: use CIDR notation for each network, such as 203.0.113.0/24
                       rule: self.all(r, r.matches('^[0-9a-fA-F.:]+/[0-9]{1,3}$'))
                   type:
-                    description: 'LoadBalancer: by an address that the cloud gives;
-                      NodePort: by ports of the Kubernetes nodes. No default.'
+                    description: 'LoadBalancer: clients connect to the address of
+                      a cloud load balancer. NodePort: clients connect to ports on
+                      the Kubernetes nodes. No default.'
                     enum:
                     - LoadBalancer
                     - NodePort
@@ -884,54 +892,55 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .sourceRanges
-                  message: sourceRanges has an effect with type LoadBalancer only;
-                    remove it, or admit clients by a firewall
+                  message: sourceRanges applies only to type LoadBalancer; remove
+                    sourceRanges, and restrict clients with a firewall if needed
                   rule: '!has(self.sourceRanges) || self.type == ''LoadBalancer'''
               image:
-                description: Container image of any Redis from 7.0 or Valkey from
-                  8.0 on, as registry.example.com/redis:8.0.2. Give either this or
-                  version.
+                description: Container image of Redis 7.0 or later, or of Valkey 8.0
+                  or later, such as registry.example.com/redis:8.0.2. Set either this
+                  field or version.
                 maxLength: 512
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: write an image as registry/name:tag, without https:// and
-                    blanks, such as registry.example.com/redis:8.0.2
+                - message: use the form registry/name:tag, without https:// or spaces,
+                    such as registry.example.com/redis:8.0.2
                   rule: self.matches('^[^[:space:]]*$') && !self.contains('://')
               maintenanceWindow:
-                description: 'When the operator may do what disrupts clients and mends
-                  nothing: restarts for a changed spec, failovers, moves of slots.
-                  Repairs never wait. Default: at any time.'
+                description: 'When the operator can make disruptive changes: restarts
+                  after a spec change, switchovers and slot migrations. Outside the
+                  window these changes are postponed. Repairs always run immediately.
+                  Default: changes are made at any time.'
                 properties:
                   autoMinorUpgrade:
                     default: false
-                    description: 'Whether Redis gets the minor versions that the ConfigMap
-                      redtier-versions in the operator''s namespace names for spec.version,
-                      within the window. Default: false.'
+                    description: 'Whether Redis is automatically upgraded during the
+                      window to the minor version that the ConfigMap redtier-versions,
+                      in the operator''s namespace, lists for spec.version. Default:
+                      false.'
                     type: boolean
                   duration:
                     default: 2h
-                    description: 'How long it stays open. What is under way then ends
-                      at its next safe step. Default: 2h.'
+                    description: 'How long the window stays open. An operation that
+                      is in progress when the window closes stops at its next safe
+                      step. Default: 2h.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 1m to 168h (a week), such as
-                        2h
+                    - message: use a duration from 1m to 168h (a week), such as 2h
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                   start:
-                    description: 'When it opens, in the syntax of a CronJob: minute,
-                      hour, day of the month, month, day of the week; 0 5 * * 0 is
-                      every Sunday at 5.'
+                    description: 'When the window opens, in cron syntax as in a CronJob:
+                      minute, hour, day of the month, month, day of the week. For
+                      example, 0 5 * * 0 is every Sunday at 05:00.'
                     maxLength: 128
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write five fields: minute, hour, day of the month,
-                        month, day of the week, such as 0 5 * * 0; or a macro such
-                        as @daily'
+                    - message: 'use five fields: minute, hour, day of the month, month,
+                        day of the week, such as 0 5 * * 0; or a macro such as @daily'
                       rule: self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly))
                         *$')
                   timeZone:
@@ -945,32 +954,32 @@ spec:
                 - start
                 type: object
               memory:
-                description: How much memory Redis may use for data, and what it does
-                  then.
+                description: The memory limit for data and the eviction policy.
                 properties:
                   maxMemory:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Memory that Redis may use for data, as 512Mi or 2Gi.
-                      Give either this or maxMemoryPercentOfLimit.
+                    description: Memory that Redis can use for data (maxmemory), such
+                      as 512Mi or 2Gi. Set either this field or maxMemoryPercentOfLimit.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: write a size of at least 1Mi, such as 512Mi or 2Gi;
-                        a number alone is in bytes, and m means a thousandth
+                    - message: use a size of at least 1Mi, such as 512Mi or 2Gi; a
+                        number without a unit means bytes, and m means a thousandth
                       rule: (type(self) == int && self >= 1048576) || (type(self)
                         == string && isQuantity(self) && !quantity(self).isLessThan(quantity('1Mi')))
                   maxMemoryPercentOfLimit:
-                    description: 'Memory that Redis may use for data, in percent of
-                      resources.limits.memory. Leave room for buffers and forks: 75
-                      is a good value.'
+                    description: Memory that Redis can use for data, as a percentage
+                      of resources.limits.memory. Leave room for buffers and forks;
+                      75 is recommended.
                     maximum: 95.0
                     minimum: 1.0
                     type: integer
                   policy:
                     default: allkeys-lru
-                    description: 'What Redis does at the limit, in its own words.
-                      Locks need noeviction. Default: allkeys-lru.'
+                    description: 'The eviction policy (maxmemory-policy) that Redis
+                      applies at the memory limit. Locks require noeviction. Default:
+                      allkeys-lru.'
                     enum:
                     - allkeys-lfu
                     - allkeys-lru
@@ -987,59 +996,62 @@ spec:
                     (for example 75)
                   rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
               mode:
-                description: 'Standalone: one node without failover; Sentinel: one
-                  primary with replicas and automatic failover; Cluster: several primaries
-                  that share the keys, each with replicas and automatic failover.
-                  Cannot be changed.'
+                description: 'Standalone: one Redis node without failover. Sentinel:
+                  one primary with replicas and automatic failover. Cluster: keys
+                  are sharded across several primaries, each with replicas and automatic
+                  failover. Immutable.'
                 enum:
                 - Cluster
                 - Sentinel
                 - Standalone
                 type: string
                 x-kubernetes-validations:
-                - message: 'mode cannot be changed: create another RedisCluster with
-                    the mode you want and move the data'
+                - message: persistence.mode is immutable; create a new RedisCluster
+                    with the mode you want and migrate the data
                   messageExpression: '''mode cannot be changed from '' + oldSelf +
-                    '' to '' + self + '': create another RedisCluster with mode ''
-                    + self + '' and move the data'''
+                    '' to '' + self + ''; create a new RedisCluster with mode '' +
+                    self + '' and migrate the data'''
                   rule: self == oldSelf
               monitoring:
-                description: 'What tells Prometheus of this RedisCluster. Default:
-                  annotations of the exporters.'
+                description: 'How Prometheus discovers the exporters of this RedisCluster.
+                  Default: annotations on the exporter pods.'
                 properties:
                   podMonitor:
                     default: false
-                    description: 'Whether there is a PodMonitor for the exporters,
-                      which needs Prometheus Operator. Without it they have the annotations
-                      prometheus.io/scrape and prometheus.io/port. Default: false.'
+                    description: 'Whether to create a PodMonitor for the exporters.
+                      Requires Prometheus Operator. Without a PodMonitor, the exporter
+                      pods have the annotations prometheus.io/scrape and prometheus.io/port.
+                      Default: false.'
                     type: boolean
                 type: object
               networkPolicy:
-                description: 'Who can connect to the pods. Default: see its field.
-                  More clients are admitted by a NetworkPolicy of your own beside
-                  it.'
+                description: 'Restricts network access to the pods. To allow more
+                  clients, add your own NetworkPolicy. Default: see networkPolicy.enabled.'
                 properties:
                   enabled:
-                    description: 'true: the operator keeps a NetworkPolicy that admits
-                      the pods of this namespace, of the namespaces in access.allowedNamespaces,
-                      and itself; false: there is none. Default: true for new RedisClusters;
-                      one of an earlier operator stays open, and says so in status.'
+                    description: 'Whether the operator manages a NetworkPolicy that
+                      allows connections only from this namespace, the namespaces
+                      in access.allowedNamespaces and the operator. Default: true
+                      for new RedisClusters. A RedisCluster created before this field
+                      existed gets no NetworkPolicy and reports that in its status.'
                     type: boolean
                 type: object
               paused:
                 default: false
-                description: 'Whether the operator leaves everything as it is and
-                  only reports status. Default: false.'
+                description: 'Whether reconciliation is paused. While it is paused,
+                  the operator changes nothing and only updates the status. Default:
+                  false.'
                 type: boolean
               persistence:
                 default: {}
-                description: 'Whether data is written to disk. Default: it is not.'
+                description: 'Whether and how data is written to disk. Default: no
+                  persistence.'
                 properties:
                   mode:
                     default: None
-                    description: 'None: nothing is written; Snapshot: RDB snapshots;
-                      AppendOnly: append-only file, synced every second. Cannot be
-                      changed. Default: None.'
+                    description: 'None: nothing is written to disk. Snapshot: RDB
+                      snapshots. AppendOnly: an append-only file (AOF), synced every
+                      second. Immutable. Default: None.'
                     enum:
                     - AppendOnly
                     - None
@@ -1047,8 +1059,9 @@ spec:
                     type: string
                   reclaimPolicy:
                     default: Retain
-                    description: 'Retain: the PersistentVolumeClaims stay when the
-                      RedisCluster is deleted; Delete: they go with it. Default: Retain.'
+                    description: 'What happens to the PersistentVolumeClaims when
+                      the RedisCluster is deleted. Retain: they are kept. Delete:
+                      they are deleted. Default: Retain.'
                     enum:
                     - Delete
                     - Retain
@@ -1057,41 +1070,43 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Size of the volume of each node, as 10Gi. Needed
-                      unless mode is None. Can grow where the StorageClass allows
-                      it.
+                    description: Size of each Redis node's volume, such as 10Gi. Required
+                      unless mode is None. It can be increased if the StorageClass
+                      allows volume expansion.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: write a size of at least 1Mi, such as 512Mi or 2Gi;
-                        a number alone is in bytes, and m means a thousandth
+                    - message: use a size of at least 1Mi, such as 512Mi or 2Gi; a
+                        number without a unit means bytes, and m means a thousandth
                       rule: (type(self) == int && self >= 1048576) || (type(self)
                         == string && isQuantity(self) && !quantity(self).isLessThan(quantity('1Mi')))
                   storageClassName:
-                    description: 'StorageClass of the volumes. Can be corrected until
-                      there is a first primary. Default: the cluster''s default StorageClass.'
+                    description: 'StorageClass of the volumes. It can be changed until
+                      the RedisCluster has its first primary. Default: the default
+                      StorageClass of the Kubernetes cluster.'
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .size
-                  message: mode Snapshot or AppendOnly needs size, for example 10Gi
+                  message: mode Snapshot or AppendOnly requires size, for example
+                    10Gi
                   reason: FieldValueRequired
                   rule: '!has(self.mode) || self.mode == ''None'' || has(self.size)'
                 - fieldPath: .mode
-                  message: 'mode cannot be changed: create another RedisCluster with
-                    the mode you want and move the data'
+                  message: persistence.mode is immutable; create a new RedisCluster
+                    with the mode you want and migrate the data
                   rule: '!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode'
                 - fieldPath: .size
-                  message: 'size can only grow: write the former size or more, or
-                    create another RedisCluster and move the data'
+                  message: size can only increase; use the previous size or more,
+                    or create a new RedisCluster and migrate the data
                   rule: '!has(self.size) || !has(oldSelf.size) || !quantity(string(oldSelf.size)).isGreaterThan(quantity(string(self.size)))'
                 - fieldPath: .mode
-                  message: 'nothing is stored with mode None; write mode: AppendOnly
+                  message: 'nothing is stored with mode None; set mode: AppendOnly
                     or Snapshot, or remove size and storageClassName'
                   optionalOldSelf: true
                   rule: '(has(self.mode) && self.mode != ''None'') || !(has(self.size)
@@ -1107,41 +1122,39 @@ spec:
                 properties:
                   mode:
                     default: Managed
-                    description: 'Managed: the operator keeps a PodDisruptionBudget
-                      for the data pods and one for the sentinels; None: there is
-                      none. Default: Managed.'
+                    description: 'Managed: the operator manages one PodDisruptionBudget
+                      for the Redis pods and one for the sentinels. None: no PodDisruptionBudget
+                      is created. Default: Managed.'
                     enum:
                     - Managed
                     - None
                     type: string
                 type: object
               podTemplate:
-                description: 'What the pods have beside what Redtier gives them: labels,
-                  annotations, a user of the cluster''s choice, volumes, containers
-                  and more. Default: nothing.'
+                description: 'Customizes the pods with labels, annotations, a platform-assigned
+                  user, volumes, containers and other pod fields. Default: none.'
                 properties:
                   metadata:
-                    description: 'Labels and annotations of the pods. Default: those
-                      of Redtier.'
+                    description: 'Labels and annotations of the pods. Default: only
+                      those that Redtier sets.'
                     properties:
                       annotations:
                         additionalProperties:
                           maxLength: 4096
                           type: string
-                        description: 'Annotations that the pods get beside those of
-                          Redtier. Default: none.'
+                        description: 'Additional annotations for the pods. Default:
+                          none.'
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
-                        - message: an annotation here belongs to Redtier, or would
-                            take protection from the pods, so it is not allowed; remove
-                            it
+                        - message: one of these annotations is reserved for Redtier
+                            or would weaken pod security; remove it
                           messageExpression: self.filter(k, k.startsWith('redtier.io/')
                             || k.startsWith('container.apparmor.security.beta.kubernetes.io/')
                             || k.startsWith('container.seccomp.security.alpha.kubernetes.io/')
                             || k == 'seccomp.security.alpha.kubernetes.io/pod')[0]
-                            + ' belongs to Redtier, or would take protection from
-                            the pods, so it is not allowed; remove it'
+                            + ' is reserved for Redtier or would weaken pod security;
+                            remove it'
                           rule: '!self.exists(k, k.startsWith(''redtier.io/'') ||
                             k.startsWith(''container.apparmor.security.beta.kubernetes.io/'')
                             || k.startsWith(''container.seccomp.security.alpha.kubernetes.io/'')
@@ -1150,55 +1163,56 @@ spec:
                         additionalProperties:
                           maxLength: 63
                           type: string
-                        description: 'Labels that the pods get beside those of Redtier,
-                          for example team: shop. Default: none.'
+                        description: 'Additional labels for the pods, for example
+                          team: shop. Default: none.'
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
-                        - message: Redtier finds its pods by one of these labels;
-                            remove it, or use a name of your own
-                          messageExpression: '''Redtier finds its pods by the label
-                            '' + self.filter(k, k.startsWith(''redtier.io/'') || k
-                            in [''app.kubernetes.io/name'', ''app.kubernetes.io/instance'',
+                        - message: one of these labels is reserved for Redtier's pod
+                            selectors; remove it, or use a custom name
+                          messageExpression: '''the label '' + self.filter(k, k.startsWith(''redtier.io/'')
+                            || k in [''app.kubernetes.io/name'', ''app.kubernetes.io/instance'',
                             ''app.kubernetes.io/component'', ''app.kubernetes.io/managed-by'',
                             ''topology.kubernetes.io/zone'', ''controller-revision-hash'',
                             ''statefulset.kubernetes.io/pod-name'', ''apps.kubernetes.io/pod-index''])[0]
-                            + ''; remove it, or use a name of your own, for example
-                            example.com/team'''
+                            + '' is reserved for the pod selectors of Redtier; remove
+                            it, or use a custom name, for example example.com/team'''
                           rule: '!self.exists(k, k.startsWith(''redtier.io/'') ||
                             k in [''app.kubernetes.io/name'', ''app.kubernetes.io/instance'',
                             ''app.kubernetes.io/component'', ''app.kubernetes.io/managed-by'',
                             ''topology.kubernetes.io/zone'', ''controller-revision-hash'',
                             ''statefulset.kubernetes.io/pod-name'', ''apps.kubernetes.io/pod-index''])'
-                        - message: write values of labels with letters, digits, '-',
-                            '_' and '.', beginning and ending with a letter or digit;
-                            anything else can be an annotation
+                        - message: label values can contain only letters, digits,
+                            '-', '_' and '.', and must start and end with a letter
+                            or digit; use an annotation for other values
                           rule: self.all(k, self[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
                     type: object
                   spec:
-                    description: 'Fields of a pod, written as in a Deployment and
-                      merged as Kubernetes merges. Everything here has to meet the
-                      Pod Security level restricted; a ServiceAccount, Secret, ConfigMap
-                      or PersistentVolumeClaim that it names needs the label redtier.io/use=allowed.
-                      Default: none.'
+                    description: 'Pod fields in the same format as in a Deployment,
+                      merged as in a Kubernetes strategic merge patch. They must meet
+                      the restricted Pod Security Standard. Every referenced ServiceAccount,
+                      Secret, ConfigMap and PersistentVolumeClaim must have the label
+                      redtier.io/use=allowed. Default: none.'
                     properties:
                       affinity:
-                        description: nodeAffinity and podAffinity; what keeps the
-                          pods apart is in spec.scheduling, as are tolerations.
+                        description: nodeAffinity and podAffinity of the pods. Configure
+                          pod spreading and tolerations in spec.scheduling.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       automountServiceAccountToken:
-                        description: 'Whether containers get the token of the ServiceAccount,
-                          which has to be named then. Default: false.'
+                        description: 'Whether the ServiceAccount token is mounted
+                          in the containers. Requires serviceAccountName. Default:
+                          false.'
                         type: boolean
                       containers:
-                        description: 'More containers for the data pods. By the names
-                          redis and sentinel: env, volumeMounts, securityContext and
-                          imagePullPolicy of the containers that Redtier makes.'
+                        description: Additional containers for the Redis pods. Entries
+                          named redis or sentinel set env, volumeMounts, securityContext
+                          and imagePullPolicy of the containers that Redtier creates.
                         items:
                           properties:
                             name:
-                              description: Its name, by which lists are merged.
+                              description: Name of the entry. Lists are merged by
+                                name.
                               type: string
                           required:
                           - name
@@ -1206,23 +1220,24 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         type: array
                       dnsConfig:
-                        description: More name servers, search domains and options
-                          of the resolver.
+                        description: Additional DNS name servers, search domains and
+                          resolver options.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       hostAliases:
-                        description: More lines of /etc/hosts.
+                        description: Additional entries for /etc/hosts.
                         items:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         type: array
                       imagePullSecrets:
-                        description: Secrets by which images are pulled, beside those
-                          of the operator.
+                        description: Image pull Secrets, in addition to those configured
+                          for the operator.
                         items:
                           properties:
                             name:
-                              description: Its name, by which lists are merged.
+                              description: Name of the entry. Lists are merged by
+                                name.
                               type: string
                           required:
                           - name
@@ -1230,12 +1245,13 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         type: array
                       initContainers:
-                        description: Containers that run in the data pods before Redis
-                          starts.
+                        description: Init containers that run in the Redis pods before
+                          Redis starts.
                         items:
                           properties:
                             name:
-                              description: Its name, by which lists are merged.
+                              description: Name of the entry. Lists are merged by
+                                name.
                               type: string
                           required:
                           - name
@@ -1243,27 +1259,28 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         type: array
                       schedulerName:
-                        description: 'Scheduler of the pods. Default: that of the
-                          cluster.'
+                        description: 'Scheduler of the pods. Default: the default
+                          scheduler of the Kubernetes cluster.'
                         type: string
                       securityContext:
-                        description: 'runAsUser, runAsGroup, fsGroup, fsGroupChangePolicy,
-                          supplementalGroups, seccompProfile of the pods. Default:
-                          see userId.'
+                        description: 'Pod security context: runAsUser, runAsGroup,
+                          fsGroup, fsGroupChangePolicy, supplementalGroups and seccompProfile.
+                          Default: determined by userId.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       serviceAccountName:
-                        description: 'ServiceAccount of the pods. Default: that of
-                          the namespace, without its token.'
+                        description: 'ServiceAccount of the pods. Default: the default
+                          ServiceAccount of the namespace, without its token.'
                         type: string
                       volumes:
-                        description: 'More volumes: configMap, secret, projected,
-                          downwardAPI, emptyDir or persistentVolumeClaim, which all
-                          pods share.'
+                        description: 'Additional volumes: configMap, secret, projected,
+                          downwardAPI, emptyDir or persistentVolumeClaim. All pods
+                          share the same persistentVolumeClaim.'
                         items:
                           properties:
                             name:
-                              description: Its name, by which lists are merged.
+                              description: Name of the entry. Lists are merged by
+                                name.
                               type: string
                           required:
                           - name
@@ -1274,10 +1291,10 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   userId:
                     default: Fixed
-                    description: 'Fixed: the pods run as user and group 999, those
-                      of the official images; FromCluster: they name no user, no group
-                      and no fsGroup, for clusters that give these to each namespace,
-                      as OpenShift does. Default: Fixed.'
+                    description: 'Fixed: the pods run as user and group 999, as in
+                      the official images. FromCluster: the pods specify no user,
+                      group or fsGroup, for platforms such as OpenShift that assign
+                      them per namespace. Default: Fixed.'
                     enum:
                     - Fixed
                     - FromCluster
@@ -1285,16 +1302,17 @@ spec:
                 type: object
               replicas:
                 default: 0
-                description: 'Number of replicas, in mode Cluster of each primary;
-                  the primary is not counted. Mode Sentinel needs at least 1 (2 is
-                  a good value), mode Cluster loses slots without any (1 is a good
-                  value), mode Standalone has none. Default: 0.'
+                description: 'Number of replicas (per primary in Cluster mode), not
+                  counting the primary. Sentinel mode requires at least 1, and 2 is
+                  recommended. In Cluster mode 1 is recommended, because without a
+                  replica the slots of a failed primary are lost. Standalone mode
+                  has no replicas. Default: 0.'
                 maximum: 15.0
                 minimum: 0.0
                 type: integer
               resources:
-                description: 'CPU and memory of each Redis container (requests and
-                  limits). Default: it requests 100m of CPU, and memory for maxMemory;
+                description: 'CPU and memory requests and limits of each Redis container.
+                  Default: requests of 100m CPU and enough memory for maxMemory, and
                   no limits.'
                 properties:
                   limits:
@@ -1303,25 +1321,25 @@ spec:
                       - type: integer
                       - type: string
                       x-kubernetes-int-or-string: true
-                    description: 'Most that the container may use, by resource name,
-                      for example memory: 1Gi.'
+                    description: 'Maximum resources that the container can use, by
+                      resource name, for example memory: 1Gi.'
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
-                    - message: 'write each as a quantity, for example cpu: 500m or
-                        memory: 1Gi'
+                    - message: 'each value must be a quantity, for example cpu: 500m
+                        or memory: 1Gi'
                       rule: self.all(r, type(self[r]) == int || (type(self[r]) ==
                         string && isQuantity(self[r])))
-                    - message: 'resources are named cpu and memory, in lower case;
-                        write for example memory: 1Gi'
+                    - message: 'resource names are cpu and memory, in lower case,
+                        for example memory: 1Gi'
                       rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
                         || r.startsWith('hugepages-') || r.contains('/'))
-                    - message: 'memory is in bytes, and m means a thousandth; write
+                    - message: 'memory is in bytes, and m means a thousandth; use
                         at least 1Mi, for example memory: 512Mi'
                       rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
                         || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
                     - message: 'cpu is in cores, from 0 to less than 100; for half
-                        a core write cpu: 500m'
+                        a core, set cpu: 500m'
                       rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
                         || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                   requests:
@@ -1330,116 +1348,113 @@ spec:
                       - type: integer
                       - type: string
                       x-kubernetes-int-or-string: true
-                    description: 'What is kept free for the container, by resource
+                    description: 'Resources reserved for the container, by resource
                       name, for example cpu: 500m.'
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
-                    - message: 'write each as a quantity, for example cpu: 500m or
-                        memory: 1Gi'
+                    - message: 'each value must be a quantity, for example cpu: 500m
+                        or memory: 1Gi'
                       rule: self.all(r, type(self[r]) == int || (type(self[r]) ==
                         string && isQuantity(self[r])))
-                    - message: 'resources are named cpu and memory, in lower case;
-                        write for example memory: 1Gi'
+                    - message: 'resource names are cpu and memory, in lower case,
+                        for example memory: 1Gi'
                       rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
                         || r.startsWith('hugepages-') || r.contains('/'))
-                    - message: 'memory is in bytes, and m means a thousandth; write
+                    - message: 'memory is in bytes, and m means a thousandth; use
                         at least 1Mi, for example memory: 512Mi'
                       rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
                         || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
                     - message: 'cpu is in cores, from 0 to less than 100; for half
-                        a core write cpu: 500m'
+                        a core, set cpu: 500m'
                       rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
                         || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                 type: object
               restoreFrom:
-                description: 'The backup that this RedisCluster begins with. Its mode
-                  must be the same, the number of shards may be another. Default:
-                  it begins empty.'
+                description: 'The backup to restore into this new RedisCluster. The
+                  mode must match the backup; the number of shards can differ. Default:
+                  the RedisCluster starts empty.'
                 properties:
                   backup:
-                    description: Name of a RedisBackup of this namespace.
+                    description: Name of a RedisBackup in the same namespace.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                   destination:
-                    description: Where that folder is.
+                    description: The storage location that contains path.
                     properties:
                       pvc:
-                        description: A volume of this namespace.
+                        description: A PersistentVolumeClaim in the same namespace.
                         properties:
                           claimName:
-                            description: 'Name of a PersistentVolumeClaim in this
-                              namespace. It is yours: nothing here deletes it.'
+                            description: Name of a PersistentVolumeClaim in the same
+                              namespace. Redtier never deletes the claim.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - claimName
                         type: object
                       s3:
-                        description: A bucket of Amazon S3, or of any storage that
-                          speaks its protocol.
+                        description: A bucket in Amazon S3 or in S3-compatible storage.
                         properties:
                           bucket:
-                            description: Name of the bucket. It has to be there.
+                            description: Name of the bucket. The bucket must exist.
                             maxLength: 63
                             minLength: 3
                             type: string
                             x-kubernetes-validations:
-                            - message: write the name of the bucket alone, such as
-                                backups; folders go to prefix
+                            - message: use only the bucket name, such as backups;
+                                put directories in prefix
                               rule: self.matches('^[a-z0-9][a-z0-9.-]*[a-z0-9]$')
                           caSecretRef:
-                            description: 'Secret with the authority of the storage''s
-                              certificate as ca.crt. Default: those that browsers
-                              trust.'
+                            description: 'Secret with the CA of the storage''s certificate
+                              as ca.crt. Default: public CAs are trusted.'
                             properties:
                               name:
-                                description: Name of the Secret. It needs the label
-                                  redtier.io/use=allowed.
+                                description: Name of the Secret. The Secret must have
+                                  the label redtier.io/use=allowed.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'write the name alone, as kubectl get shows
-                                    it: in lower case, without kind, namespace and
-                                    blanks'
+                                - message: 'use only the name, as kubectl get shows
+                                    it: in lower case, without kind, namespace or
+                                    spaces'
                                   rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                             required:
                             - name
                             type: object
                           endpoint:
-                            description: 'Address of a storage other than Amazon''s,
-                              such as https://minio.storage.svc:9000. Default: Amazon''s
-                              of the region.'
+                            description: 'URL of S3-compatible storage, such as https://minio.storage.svc:9000.
+                              Default: the Amazon S3 endpoint of the region.'
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
-                            - message: write the address with its scheme and without
-                                the bucket, such as https://minio.storage.svc:9000
+                            - message: use a URL with a scheme and without the bucket,
+                                such as https://minio.storage.svc:9000
                               rule: self.matches('^https?://[^/[:space:]]+/?$')
                           pathStyle:
-                            description: 'Whether the bucket is a part of the path
-                              and not of the host name. Default: true where endpoint
-                              is given.'
+                            description: 'Whether to use path-style URLs, with the
+                              bucket in the path instead of the host name. Default:
+                              true if endpoint is set.'
                             type: boolean
                           prefix:
-                            description: 'Folder in the bucket, such as production/redis.
+                            description: 'Directory in the bucket, such as production/redis.
                               Default: none.'
                             maxLength: 256
                             type: string
                             x-kubernetes-validations:
-                            - message: write the folder without / at its beginning
-                                and end, such as production/redis
+                            - message: use a directory without a leading or trailing
+                                /, such as production/redis
                               rule: '!self.startsWith(''/'') && !self.endsWith(''/'')'
                           region:
                             default: us-east-1
@@ -1449,19 +1464,19 @@ spec:
                             type: string
                           secretRef:
                             description: 'Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
-                              Default: what the cloud gives to pods, such as an instance
-                              profile.'
+                              Default: the credentials that the cloud provides to
+                              pods, such as an instance profile.'
                             properties:
                               name:
-                                description: Name of the Secret. It needs the label
-                                  redtier.io/use=allowed.
+                                description: Name of the Secret. The Secret must have
+                                  the label redtier.io/use=allowed.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'write the name alone, as kubectl get shows
-                                    it: in lower case, without kind, namespace and
-                                    blanks'
+                                - message: 'use only the name, as kubectl get shows
+                                    it: in lower case, without kind, namespace or
+                                    spaces'
                                   rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                             required:
                             - name
@@ -1483,39 +1498,40 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'write one place: pvc: {claimName: backups}, or s3:
-                        {bucket: backups}'
+                    - message: 'set exactly one destination: pvc: {claimName: backups},
+                        or s3: {bucket: backups}'
                       rule: has(self.pvc) != has(self.s3)
                   path:
-                    description: Folder of a backup without a RedisBackup, such as
-                      shop/cache/cache-20261221-0300.
+                    description: Directory of a backup whose RedisBackup no longer
+                      exists, such as shop/cache/cache-20261221-0300.
                     maxLength: 512
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: write the folder as status.path of the RedisBackup
-                        had it, such as shop/cache/cache-20261221-0300
+                    - message: use the directory from status.path of the RedisBackup,
+                        such as shop/cache/cache-20261221-0300
                       rule: '!self.startsWith(''/'') && !self.contains(''..'')'
                 type: object
                 x-kubernetes-validations:
-                - message: 'write backup: NAME for a RedisBackup of this namespace;
-                    or, where there is none any more, path and destination'
+                - message: set backup to the name of a RedisBackup in this namespace;
+                    if the RedisBackup no longer exists, set path and destination
+                    instead
                   rule: has(self.backup) != has(self.path) && has(self.path) == has(self.destination)
               scheduling:
                 default: {}
-                description: 'Where the pods run. Default: spread over zones and nodes
-                  where possible.'
+                description: 'Where the pods are scheduled. Default: spread across
+                  zones and Kubernetes nodes where possible.'
                 properties:
                   node:
                     default: {}
-                    description: 'Spread over nodes (kubernetes.io/hostname). Default:
-                      Preferred.'
+                    description: 'Spreads the pods across Kubernetes nodes (kubernetes.io/hostname).
+                      Default: Preferred.'
                     properties:
                       spread:
                         default: Preferred
-                        description: 'None, Preferred (apart where the scheduler can)
-                          or Required (apart, or the pod stays Pending). Default:
-                          Preferred.'
+                        description: 'None: the pods are not spread. Preferred: the
+                          scheduler spreads the pods where possible. Required: a pod
+                          stays Pending if it cannot be spread. Default: Preferred.'
                         enum:
                         - None
                         - Preferred
@@ -1525,7 +1541,8 @@ spec:
                   nodeSelector:
                     additionalProperties:
                       type: string
-                    description: 'Labels that a node must have. Default: none.'
+                    description: 'Labels that a Kubernetes node must have to run the
+                      pods. Default: none.'
                     maxProperties: 32
                     type: object
                   priorityClassName:
@@ -1534,8 +1551,8 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'write the name alone, as kubectl get shows it: in
-                        lower case, without kind, namespace and blanks'
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
                       rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                   tolerations:
                     description: 'Taints that the pods tolerate. Default: none.'
@@ -1555,21 +1572,22 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-validations:
-                    - message: 'write operator: Exists or Equal, and effect: NoSchedule,
-                        PreferNoSchedule or NoExecute, with these capitals'
+                    - message: operator must be Exists or Equal, and effect must be
+                        NoSchedule, PreferNoSchedule or NoExecute; the values are
+                        case-sensitive
                       rule: self.all(t, (!has(t.operator) || t.operator in ['', 'Exists',
                         'Equal', 'Lt', 'Gt']) && (!has(t.effect) || t.effect in ['',
                         'NoSchedule', 'PreferNoSchedule', 'NoExecute']))
                   zone:
                     default: {}
-                    description: 'Spread over zones (topology.kubernetes.io/zone).
+                    description: 'Spreads the pods across zones (topology.kubernetes.io/zone).
                       Default: Preferred.'
                     properties:
                       spread:
                         default: Preferred
-                        description: 'None, Preferred (apart where the scheduler can)
-                          or Required (apart, or the pod stays Pending). Default:
-                          Preferred.'
+                        description: 'None: the pods are not spread. Preferred: the
+                          scheduler spreads the pods where possible. Required: a pod
+                          stays Pending if it cannot be spread. Default: Preferred.'
                         enum:
                         - None
                         - Preferred
@@ -1578,50 +1596,50 @@ spec:
                     type: object
                 type: object
               sentinel:
-                description: 'The sentinels; used in mode Sentinel. Default: 3 with
-                  a quorum of 2.'
+                description: 'Sentinel settings, for Sentinel mode. Default: 3 sentinels
+                  with a quorum of 2.'
                 properties:
                   downAfter:
                     default: 5s
-                    description: 'Time without an answer after which a sentinel takes
-                      the primary for down. Default: 5s.'
+                    description: 'Time without a response after which a sentinel considers
+                      the primary down. Default: 5s.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 100ms to 5m, such as 5s (m is
-                        minutes, ms milliseconds)
+                    - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
+                        ms milliseconds)
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('100ms') && duration(self) <= duration('5m')
                   failoverTimeout:
                     default: 10s
-                    description: 'Time after which an unfinished failover is tried
-                      again. Default: 10s.'
+                    description: 'Time after which an incomplete failover is retried.
+                      Default: 10s.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                     x-kubernetes-validations:
-                    - message: write a duration from 1s to 1h, such as 10s
+                    - message: use a duration from 1s to 1h, such as 10s
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
                   parallelSyncs:
                     default: 1
-                    description: 'Number of replicas that copy from the new primary
-                      at the same time. Default: 1.'
+                    description: 'Number of replicas that resynchronize with the new
+                      primary at the same time. Default: 1.'
                     maximum: 16.0
                     minimum: 1.0
                     type: integer
                   quorum:
                     default: 2
                     description: 'Number of sentinels that must agree that the primary
-                      is down; at most replicas. Default: 2.'
+                      is down. Must be at most replicas. Default: 2.'
                     maximum: 9.0
                     minimum: 1.0
                     type: integer
                   replicas:
                     default: 3
-                    description: 'Number of sentinel pods. An odd number is best:
-                      3 survive the loss of one, 5 of two. Default: 3.'
+                    description: 'Number of sentinel pods. Use an odd number: 3 sentinels
+                      tolerate one failure, and 5 tolerate two. Default: 3.'
                     maximum: 9.0
                     minimum: 1.0
                     type: integer
@@ -1630,29 +1648,30 @@ spec:
                 - fieldPath: .quorum
                   message: quorum must be at most replicas
                   messageExpression: '''a quorum of %d can never be reached by %d
-                    sentinels; write %d, or raise replicas''.format([self.quorum,
+                    sentinels; set quorum: %d, or raise replicas''.format([self.quorum,
                     self.replicas, self.replicas / 2 + 1])'
                   rule: '!has(self.quorum) || !has(self.replicas) || self.quorum <=
                     self.replicas'
               shards:
-                description: Number of primaries that share the keys; needed in mode
-                  Cluster, at least 3. When it changes, slots move with their keys
-                  while clients use them, until every primary owns as many; fewer
-                  shards are refused in status while the data would not fit. No default.
+                description: Number of shards (primaries). Required in Cluster mode,
+                  and at least 3. When the number changes, the operator rebalances
+                  slots and their keys online until all primaries own an equal share.
+                  If the data would not fit into fewer shards, the scale-in is rejected
+                  in the status. No default.
                 maximum: 64.0
                 type: integer
                 x-kubernetes-validations:
                 - message: 'at least 3 primaries are needed so that two can elect
-                    a replica when one fails; write shards: 3, or use mode Sentinel'
+                    a replica when one fails; set shards: 3, or use Sentinel mode'
                   rule: self >= 3
               tls:
-                description: 'Encryption of all connections: of clients, and between
-                  nodes and sentinels. May be changed while clients write. Default:
-                  none.'
+                description: 'TLS for all connections: from clients, and between Redis
+                  nodes and sentinels. It can be changed while clients are writing.
+                  Default: no TLS.'
                 properties:
                   certManager:
-                    description: 'Asks cert-manager for the certificates. Default:
-                      the operator makes them.'
+                    description: 'Requests the certificates from cert-manager. Default:
+                      the operator issues the certificates.'
                     properties:
                       commonName:
                         description: 'Common name of the certificate, for issuers
@@ -1661,37 +1680,38 @@ spec:
                         minLength: 1
                         type: string
                       issuerRef:
-                        description: Who signs the certificates.
+                        description: The cert-manager issuer that signs the certificates.
                         properties:
                           group:
                             default: cert-manager.io
-                            description: 'API group of that kind. Default: cert-manager.io.'
+                            description: 'API group of the issuer''s kind. Default:
+                              cert-manager.io.'
                             maxLength: 253
                             minLength: 1
                             type: string
                           kind:
                             default: Issuer
-                            description: 'Issuer or ClusterIssuer, or the kind of
-                              an external one. Default: Issuer.'
+                            description: 'Issuer, ClusterIssuer, or the kind of an
+                              external issuer. Default: Issuer.'
                             maxLength: 63
                             minLength: 1
                             type: string
                           name:
-                            description: Name of the issuer. It needs to be one whose
-                              certificates come with ca.crt.
+                            description: Name of the issuer. The issuer must provide
+                              ca.crt with its certificates.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'write the name alone, as kubectl get shows
-                                it: in lower case, without kind, namespace and blanks'
+                            - message: 'use only the name, as kubectl get shows it:
+                                in lower case, without kind, namespace or spaces'
                               rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                         required:
                         - name
                         type: object
                       keyType:
                         description: 'Algorithm and size of the private key, for issuers
-                          that allow only some. Default: ECDSA-256.'
+                          that restrict key types. Default: ECDSA-256.'
                         enum:
                         - ECDSA-256
                         - ECDSA-384
@@ -1703,10 +1723,10 @@ spec:
                     - issuerRef
                     type: object
                   clientCertificates:
-                    description: 'Whether clients have to show a certificate, too:
-                      None; Optional: one that is shown has to be right; Required:
-                      nobody gets in without the one in the binding Secret. Default:
-                      None.'
+                    description: 'Whether clients must present a certificate (mTLS).
+                      None: client certificates are not used. Optional: a certificate
+                      is verified if the client presents one. Required: clients must
+                      present the certificate from the binding Secret. Default: None.'
                     enum:
                     - None
                     - Optional
@@ -1714,22 +1734,24 @@ spec:
                     type: string
                   enabled:
                     default: true
-                    description: 'Whether Redis speaks TLS, and nothing else. Default:
-                      true.'
+                    description: 'Whether Redis uses TLS. With TLS, Redis accepts
+                      no plaintext connections. Default: true.'
                     type: boolean
                   secretRef:
-                    description: 'A Secret with tls.crt, tls.key and ca.crt. The certificate
-                      names <name>.<namespace>.svc, with sentinels also <name>-sentinel.<namespace>.svc.
-                      Default: the operator makes certificates and renews them.'
+                    description: 'A Secret with a user-provided certificate: tls.crt,
+                      tls.key and ca.crt. The certificate must be valid for <name>.<namespace>.svc,
+                      and with sentinels also for <name>-sentinel.<namespace>.svc.
+                      Default: the operator issues and renews certificates.'
                     properties:
                       name:
-                        description: Name of the Secret. It needs the label redtier.io/use=allowed.
+                        description: Name of the Secret. The Secret must have the
+                          label redtier.io/use=allowed.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'write the name alone, as kubectl get shows it:
-                            in lower case, without kind, namespace and blanks'
+                        - message: 'use only the name, as kubectl get shows it: in
+                            lower case, without kind, namespace or spaces'
                           rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     required:
                     - name
@@ -1737,23 +1759,23 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .secretRef
-                  message: secretRef and certManager both name a certificate; remove
+                  message: secretRef and certManager are mutually exclusive; remove
                     one of them
                   rule: '!has(self.secretRef) || !has(self.certManager)'
                 - fieldPath: .clientCertificates
-                  message: Required needs certificates for clients, which come from
-                    the operator's own authority alone; write Optional, or remove
-                    secretRef and certManager
+                  message: Required needs client certificates, which only the operator's
+                    CA issues; use Optional, or remove secretRef and certManager
                   rule: '!has(self.clientCertificates) || self.clientCertificates
                     != ''Required'' || (!has(self.secretRef) && !has(self.certManager))'
               version:
-                description: Redis version, from 7.0 on, as "8.0" or "8.0.2"; runs
-                  the image redis:<version>. Give either this or image.
+                description: Redis version, 7.0 or later, such as "8.0" or "8.0.2".
+                  The pods run the image redis:<version>. Set either this field or
+                  image.
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:
-                - message: write a Redis version from 7.0 on in quotes, for example
-                    "8.0" or "8.0.2"; for Valkey or another registry use image
+                - message: use a quoted Redis version of 7.0 or later, for example
+                    "8.0" or "8.0.2"; for Valkey or another registry, set image instead
                   rule: self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')
             required:
             - memory
@@ -1764,95 +1786,96 @@ spec:
                 image redis:8.0) and image
               rule: has(self.version) != has(self.image)
             - fieldPath: .replicas
-              message: 'mode Sentinel needs at least 1 replica to fail over to; write
-                replicas: 2'
+              message: 'Sentinel mode requires at least 1 replica to fail over to;
+                set replicas: 2'
               rule: self.mode != 'Sentinel' || self.replicas >= 1
             - fieldPath: .replicas
-              message: 'mode Standalone has a single node; write replicas: 0, or use
-                mode Sentinel'
+              message: 'Standalone mode has a single node; set replicas: 0, or use
+                Sentinel mode'
               rule: self.mode != 'Standalone' || self.replicas == 0
             - fieldPath: .shards
-              message: 'mode Cluster needs shards; write shards: 3'
+              message: 'Cluster mode requires shards; set shards: 3'
               reason: FieldValueRequired
               rule: self.mode != 'Cluster' || has(self.shards)
             - fieldPath: .shards
-              message: shards has no effect outside mode Cluster; remove it
+              message: shards has no effect outside Cluster mode; remove it
               rule: self.mode == 'Cluster' || !has(self.shards)
             - fieldPath: .cluster
-              message: cluster has no effect outside mode Cluster; remove it
+              message: cluster has no effect outside Cluster mode; remove it
               rule: self.mode == 'Cluster' || !has(self.cluster)
             - fieldPath: .sentinel
-              message: mode Cluster has no sentinels, its nodes elect a new primary
-                themselves; remove sentinel
+              message: Cluster mode has no sentinels, because its nodes elect a new
+                primary; remove sentinel
               rule: self.mode != 'Cluster' || !has(self.sentinel)
             - fieldPath: .sentinel
-              message: 'mode Standalone has no sentinels; remove sentinel, or write
+              message: 'Standalone mode has no sentinels; remove sentinel, or set
                 mode: Sentinel and replicas: 2'
               optionalOldSelf: true
               rule: self.mode != 'Standalone' || !has(self.sentinel) || (oldSelf.hasValue()
                 && has(oldSelf.value().sentinel) && oldSelf.value().sentinel == self.sentinel)
             - fieldPath: .memory.maxMemoryPercentOfLimit
-              message: maxMemoryPercentOfLimit needs resources.limits.memory, for
-                example 1Gi; or write memory.maxMemory
+              message: maxMemoryPercentOfLimit requires resources.limits.memory; set
+                that limit, for example to 1Gi, or use memory.maxMemory instead
               rule: '!has(self.memory.maxMemoryPercentOfLimit) || (has(self.resources)
                 && has(self.resources.limits) && ''memory'' in self.resources.limits)'
             - fieldPath: .memory.maxMemory
               message: maxMemory must be less than resources.limits.memory, or the
-                container is killed before Redis evicts; leave a quarter of the limit
-                for buffers
+                container is OOM-killed before Redis evicts keys; leave a quarter
+                of the limit for buffers
               rule: '!has(self.memory.maxMemory) || !isQuantity(string(self.memory.maxMemory))
                 || !has(self.resources) || !has(self.resources.limits) || !(''memory''
                 in self.resources.limits) || !isQuantity(string(self.resources.limits[''memory'']))
                 || quantity(string(self.memory.maxMemory)).isLessThan(quantity(string(self.resources.limits[''memory''])))'
             - fieldPath: .monitoring.podMonitor
-              message: 'without an exporter there is nothing to scrape; write spec.exporter:
-                {enabled: true}, too'
+              message: 'a PodMonitor requires an exporter to scrape; also set spec.exporter:
+                {enabled: true}'
               rule: '!has(self.monitoring) || !has(self.monitoring.podMonitor) ||
                 !self.monitoring.podMonitor || (has(self.exporter) && (!has(self.exporter.enabled)
                 || self.exporter.enabled))'
             - fieldPath: .auth.enabled
-              message: 'auth.enabled cannot be changed: create another RedisCluster
-                with the auth you want and move the data'
+              message: auth.enabled is immutable; create a new RedisCluster with the
+                auth you want and migrate the data
               rule: '(has(self.auth) && has(self.auth.enabled) ? self.auth.enabled
                 : true) == (has(oldSelf.auth) && has(oldSelf.auth.enabled) ? oldSelf.auth.enabled
                 : true)'
             - fieldPath: .externalAccess
-              message: externalAccess lets other networks in, so a password is needed;
-                remove externalAccess, or create a RedisCluster with auth
+              message: externalAccess exposes Redis to other networks and requires
+                a password; remove externalAccess, or create a RedisCluster with auth
+                enabled
               rule: '!has(self.externalAccess) || !has(self.auth) || !has(self.auth.enabled)
                 || self.auth.enabled'
             - fieldPath: .autoscaling
-              message: mode Standalone has a single node; remove autoscaling, or use
-                mode Sentinel or Cluster
+              message: Standalone mode has a single node; remove autoscaling, or use
+                Sentinel or Cluster mode
               rule: '!has(self.autoscaling) || self.mode != ''Standalone'''
             - fieldPath: .autoscaling.maxShards
-              message: there are shards in mode Cluster only; write maxReplicas instead
+              message: maxShards applies only to Cluster mode; set maxReplicas instead
               rule: '!has(self.autoscaling) || !has(self.autoscaling.maxShards) ||
                 self.mode == ''Cluster'''
             - fieldPath: .restoreFrom
-              message: a backup is restored into a new RedisCluster; create another
-                one with restoreFrom, and leave this as it is
+              message: a backup can be restored only into a new RedisCluster; leave
+                restoreFrom unchanged here, and create a new RedisCluster with restoreFrom
               rule: '!has(self.restoreFrom) || (has(oldSelf.restoreFrom) && self.restoreFrom
                 == oldSelf.restoreFrom)'
           status:
-            description: What the RedisCluster is, as last observed by the operator.
+            description: The state of the RedisCluster, as last observed by the operator.
             properties:
               autoscaling:
-                description: What spec.autoscaling has led to.
+                description: The decisions of the autoscaler configured in spec.autoscaling.
                 properties:
                   replicas:
-                    description: How many replicas there are to be; missing where
-                      spec.replicas says that.
+                    description: Desired number of replicas. Absent when spec.replicas
+                      determines the number.
                     type: integer
                   scaledInAt:
-                    description: When there were last to be fewer.
+                    description: Time of the last decision to scale in.
                     type: string
                   scaledOutAt:
-                    description: When there were last to be more.
+                    description: Time of the last decision to scale out.
                     type: string
                   shards:
-                    description: How many shards there are to be; missing where spec.shards
-                      says that.
+                    description: Desired number of shards. Absent when spec.shards
+                      determines the number.
                     type: integer
                 type: object
               backupSchedule:
@@ -1871,25 +1894,28 @@ spec:
                     type: string
                 type: object
               binding:
-                description: The Secret with everything that a client needs to connect.
+                description: The Secret with the connection details for clients.
                 properties:
                   name:
                     description: Name of the Secret (Service Binding layout), in the
                       namespace of the RedisCluster.
                     type: string
                   passwordRotatedAt:
-                    description: When its password was replaced last, such as 2026-12-21T10:00:00Z;
-                      missing if it never was.
+                    description: Time of the last rotation of the password in the
+                      Secret, such as 2026-12-21T10:00:00Z. Absent if the password
+                      was never rotated.
                     type: string
                 type: object
               conditions:
-                description: 'Conditions: Ready (a client that connects by the binding
-                  Secret can write now), Progressing, Degraded, TopologyHealthy, ConfigurationApplied,
-                  NetworkIsolated; PodsSpread where there are copies or sentinels:
-                  whether they are on more than one Kubernetes node; CertificatesValid
-                  with TLS; BackupHealthy where there is a schedule; Restored with
-                  spec.restoreFrom; MaintenancePending with spec.maintenanceWindow;
-                  AutoscalingActive with spec.autoscaling; VersionUpdated with spec.maintenanceWindow.autoMinorUpgrade.'
+                description: 'Conditions: Ready (a client that uses the binding Secret
+                  can write now), Progressing, Degraded, TopologyHealthy, ConfigurationApplied
+                  and NetworkIsolated. Also present when they apply: PodsSpread (with
+                  replicas or sentinels: whether the pods run on more than one Kubernetes
+                  node), CertificatesValid (with TLS), BackupHealthy (with a backup
+                  schedule), Restored (with spec.restoreFrom), MaintenancePending
+                  (with spec.maintenanceWindow), AutoscalingActive (with spec.autoscaling)
+                  and VersionUpdated (with spec.maintenanceWindow.autoMinorUpgrade).
+                  The API reference lists all conditions and their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -1912,18 +1938,18 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               currentPrimary:
-                description: Name of the pod that is the primary; empty while there
-                  is none, and in mode Cluster.
+                description: Name of the primary pod. Empty while there is no primary,
+                  and in Cluster mode.
                 type: string
               details:
-                description: The whole messages of those conditions that have a short
-                  one, with the commands that help. They stay as long as the condition
-                  says the same.
+                description: The full messages of conditions whose message was truncated,
+                  including commands for diagnosis and repair. An entry is kept as
+                  long as its condition is unchanged.
                 items:
                   properties:
                     message:
-                      description: All that is to be said of it, with the commands
-                        that help.
+                      description: The full message of the condition, including commands
+                        for diagnosis and repair.
                       type: string
                     type:
                       description: Type of the condition.
@@ -1939,51 +1965,54 @@ spec:
                 description: Addresses for clients.
                 properties:
                   cluster:
-                    description: Any node, for a client that knows Redis Cluster to
-                      find all others by; in mode Cluster only.
+                    description: Seed address from which a Redis Cluster client discovers
+                      all Redis nodes. Only in Cluster mode.
                     type: string
                   external:
-                    description: Any of the above for clients outside Kubernetes;
-                      with externalAccess only.
+                    description: Address for clients outside Kubernetes. Only with
+                      spec.externalAccess.
                     type: string
                   primary:
-                    description: Takes writes; follows the primary. Not in mode Cluster.
+                    description: Address for writes, which follows the primary after
+                      a failover. Absent in Cluster mode.
                     type: string
                   read:
-                    description: Reads from replicas; the primary where there is none.
-                      Not in mode Cluster.
+                    description: Address for reads from replicas, or from the primary
+                      if there is no replica. Absent in Cluster mode.
                     type: string
                   sentinel:
-                    description: The sentinels; in mode Sentinel only.
+                    description: Address of the sentinels. Only in Sentinel mode.
                     type: string
                 type: object
               lastBackup:
-                description: The last backup that could be restored.
+                description: The most recent verified backup.
                 properties:
                   keys:
-                    description: Number of keys in it.
+                    description: Number of keys in the backup.
                     type: integer
                   name:
                     description: Name of the RedisBackup.
                     type: string
                   size:
-                    description: Size of its files, such as 1.2 GiB.
+                    description: Total size of the backup files, such as 1.2 GiB.
                     type: string
                   time:
-                    description: 'When it began: what was written later is not in
-                      it.'
+                    description: Time when the backup started. The backup does not
+                      contain later writes.
                     type: string
                 type: object
               lastPrimary:
-                description: Name of the pod that was the primary last; stays while
-                  there is none, so that its data is preferred.
+                description: Name of the pod that was most recently the primary. It
+                  is kept while there is no primary, so that the operator prefers
+                  that pod's data.
                 type: string
               lastPrimaryIp:
-                description: 'Address that lastPrimary had then: when sentinels name
-                  another one, somebody else has led since.'
+                description: IP address that lastPrimary had as the primary. If the
+                  sentinels report a different address, another Redis node has been
+                  the primary since then.
                 type: string
               nodes:
-                description: The Redis nodes as last seen.
+                description: The Redis nodes, as last observed.
                 items:
                   properties:
                     ip:
@@ -2000,20 +2029,20 @@ spec:
                       description: Whether the pod is ready.
                       type: boolean
                     role:
-                      description: Primary, Replica, or Unknown when the node does
-                        not answer.
+                      description: Primary, Replica, or Unknown while the Redis node
+                        does not respond.
                       enum:
                       - Primary
                       - Replica
                       - Unknown
                       type: string
                     shard:
-                      description: Number of its shard, from 0, in order of the slots;
-                        in mode Cluster only.
+                      description: Index of the Redis node's shard, starting at 0
+                        and ordered by slots. Only in Cluster mode.
                       type: integer
                     slots:
-                      description: Slots that it owns, as 0-5460,6000; those of primaries
-                        in mode Cluster only.
+                      description: Hash slots that the Redis node owns, such as 0-5460,6000.
+                        Only for primaries in Cluster mode.
                       type: string
                     version:
                       description: Redis version that the node runs.
@@ -2026,10 +2055,11 @@ spec:
                 - pod
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: metadata.generation that this status describes.
+                description: The metadata.generation that this status describes.
                 type: integer
               phase:
-                description: One word for the state; the conditions hold the detail.
+                description: One-word summary of the state. The conditions give the
+                  details.
                 enum:
                 - Degraded
                 - Paused
@@ -2040,140 +2070,146 @@ spec:
                 - Unknown
                 type: string
               plan:
-                description: What the operator is about to do to the topology, in
-                  order; empty when there is nothing.
+                description: The topology changes that the operator plans to make,
+                  in order. Empty if none are planned.
                 items:
                   properties:
                     deferred:
-                      description: Whether it waits for the maintenance window.
+                      description: Whether the step is waiting for the maintenance
+                        window.
                       type: boolean
                     reason:
-                      description: Why it is needed.
+                      description: Why the step is needed.
                       type: string
                     step:
-                      description: What it does.
+                      description: The planned action.
                       type: string
                   required:
                   - step
                   type: object
                 type: array
               primaries:
-                description: Number of primaries that are ready and own slots; in
-                  mode Cluster only.
+                description: Number of primaries that are ready and own slots. Only
+                  in Cluster mode.
                 type: integer
               readyReplicas:
                 description: Number of replicas that are ready and in sync with the
-                  primary; in mode Cluster that of the shard that has the fewest.
+                  primary. In Cluster mode, the lowest number of any shard.
                 type: integer
               replicas:
-                description: Number of replicas that exist (pods in the role replica;
-                  the primary is not counted); in mode Cluster those of shard 0.
+                description: Number of pods with the role replica, not counting the
+                  primary. In Cluster mode, the number for shard 0.
                 type: integer
               restored:
-                description: The backup that this RedisCluster began with, where spec.restoreFrom
-                  names one.
+                description: The backup that this RedisCluster was restored from.
+                  Only with spec.restoreFrom.
                 properties:
                   completedAt:
-                    description: When all of it was loaded; missing until then.
+                    description: Time when the backup was completely loaded. Absent
+                      until then.
                     type: string
                   exceedsMemory:
                     description: True if the backup is larger than the memory of the
-                      nodes, so that Redis evicts some of its keys.
+                      Redis nodes, so that Redis evicts some of the restored keys.
                     type: boolean
                   keys:
                     description: Number of keys in the backup.
                     type: integer
                   path:
-                    description: Folder of the backup.
+                    description: Directory of the backup.
                     type: string
                   pendingShards:
-                    description: The number of shards that the data is still to be
-                      spread over as the last step of the restore, which does not
-                      wait for the maintenance window. Absent when that step is done.
+                    description: Number of shards across which the data still has
+                      to be rebalanced in the last step of the restore. This step
+                      does not wait for the maintenance window. Absent when the step
+                      is complete.
                     type: integer
                   shards:
-                    description: Number of its shards, with which the RedisCluster
-                      begins.
+                    description: Number of shards in the backup. The RedisCluster
+                      starts with this number of shards.
                     type: integer
                 type: object
               selector:
                 description: Label selector of the pods counted by replicas, for autoscalers.
                 type: string
               sizing:
-                description: What the load of the last week would have needed.
+                description: Sizing recommendation based on the load of the last week.
                 properties:
                   advice:
-                    description: What would have been enough, in the words of the
-                      spec.
+                    description: The spec values that would have been sufficient for
+                      the observed load.
                     type: string
                   peaks:
-                    description: The peaks of the last seven days, the latest last.
+                    description: Daily peaks of the last seven days, oldest first.
                     items:
                       properties:
                         cpuPercent:
-                          description: How busy the busiest node was within a minute,
-                            in percent of one processor.
+                          description: Highest one-minute CPU usage of any Redis node,
+                            as a percentage of one core.
                           type: integer
                         day:
                           description: The day in UTC, such as 2026-12-22.
                           type: string
                         memoryPercent:
-                          description: How full the fullest primary was, in percent
-                            of its memory for data.
+                          description: Highest memory usage of any primary, as a percentage
+                            of its maxmemory.
                           type: integer
                       type: object
                     type: array
                 type: object
               slotsAssigned:
-                description: Number of slots that a living primary owns, of 16384;
-                  in mode Cluster only.
+                description: Number of the 16384 hash slots that are owned by a live
+                  primary. Only in Cluster mode.
                 type: integer
               tls:
-                description: Encryption of connections; missing where there is none.
+                description: The TLS state. Absent if TLS is not used.
                 properties:
                   enabled:
-                    description: Whether clients need TLS now. While a RedisCluster
-                      moves, the other way is refused.
+                    description: Whether clients must currently use TLS. While TLS
+                      is being enabled or disabled, connections of the other type
+                      are rejected.
                     type: boolean
                   notAfter:
-                    description: When the first of the certificates ends, such as
+                    description: Earliest expiry time of the certificates, such as
                       2027-03-21T10:00:00Z.
                     type: string
                 type: object
               unlabelledPasswords:
-                description: Entries of Secrets, as name/key, that spec.auth names
-                  since before Secrets had to allow it; they go on without.
+                description: Secret entries, as name/key, that spec.auth already referenced
+                  before the label redtier.io/use=allowed was required. They keep
+                  working without the label.
                 items:
                   type: string
                 type: array
               update:
-                description: What spec.maintenanceWindow.autoMinorUpgrade has led
-                  to.
+                description: State of the automatic upgrade enabled by spec.maintenanceWindow.autoMinorUpgrade.
                 properties:
                   failure:
-                    description: Why it was taken back.
+                    description: Why the upgrade was rolled back.
                     type: string
                   from:
-                    description: spec.version when it was chosen.
+                    description: The value of spec.version when the upgrade was chosen.
                     type: string
                   phase:
-                    description: 'Updating, Done, or TakenBack: pods did not serve
-                      with refused, and run with version again.'
+                    description: 'Updating, Done or TakenBack. TakenBack means that
+                      the upgrade was rolled back: the pods failed with the version
+                      in the field refused, and run the version in the field version
+                      again.'
                     enum:
                     - Done
                     - TakenBack
                     - Updating
                     type: string
                   previous:
-                    description: The version that was in force before, as long as
-                      pods are being replaced.
+                    description: The version that ran before the upgrade. Present
+                      while pods are being replaced.
                     type: string
                   refused:
-                    description: The version that was taken back.
+                    description: The version that was rolled back.
                     type: string
                   version:
-                    description: Version that takes the place of spec.version, as
-                      long as that is what from says.
+                    description: The version that runs instead of spec.version, as
+                      long as spec.version equals the field from.
                     type: string
                 type: object
               version:
@@ -2184,12 +2220,12 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name becomes part of Service and pod names: write at
-            most 40 lower-case letters, digits and ''-'', starting with a letter'
+        - message: metadata.name is used in Service and pod names; use at most 40
+            lower-case letters, digits and '-', starting with a letter
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')
         - fieldPath: .spec.persistence.storageClassName
-          message: 'storageClassName cannot be changed once there is data: create
-            another RedisCluster with the class you want and move the data'
+          message: storageClassName cannot be changed after data is stored; create
+            a new RedisCluster with the StorageClass you want and migrate the data
           rule: '!has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned)
             && self.status.slotsAssigned > 0)) || (has(self.spec.persistence.storageClassName)
             ? self.spec.persistence.storageClassName : '''') == (has(oldSelf.spec.persistence.storageClassName)

@@ -1,4 +1,4 @@
-# spec.caches[products].stampedeProtection.beta: Invalid value: beta is only for mode Probabilistic; leave it out, or write mode: Probabilistic
+# spec.caches[products].stampedeProtection.beta: Invalid value: beta applies only to mode Probabilistic; remove beta, or set mode: Probabilistic
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[products].stampedeProtection.beta: Invalid value: 0: write a number above 0, such as 1 or 0.5
+# spec.caches[products].stampedeProtection.beta: Invalid value: 0: use a number above 0, such as 1 or 0.5
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches: Invalid value: not a name: Top Products; write at most 63 lower-case letters, digits and '-', for example products
+# spec.caches: Invalid value: invalid cache name: Top Products; use at most 63 lower-case letters, digits and '-', for example products
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec: Invalid value: a CachePolicy needs at least one entry in caches, locks or queues, for example caches: {products: {ttl: 1h}}
+# spec: Invalid value: a CachePolicy requires at least one entry in caches, locks or queues, for example caches: {products: {ttl: 1h}}
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[pages].storage.format: Invalid value: http caches responses, which have no fields to be read alone; write storage: {format: Json}
+# spec.caches[pages].storage.format: Invalid value: http caches whole responses, which cannot be stored as a Hash; set storage: {format: Json}
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[pages].http.paths: Invalid value: api/products is not a path from the root; write for example /api/products/*
+# spec.caches[pages].http.paths: Invalid value: api/products does not start with /; use an absolute path, such as /api/products/*
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

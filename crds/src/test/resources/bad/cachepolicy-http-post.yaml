@@ -1,4 +1,4 @@
-# spec.caches[pages].http.methods: Invalid value: only GET and HEAD can be answered from a cache; write methods: [GET] or [GET, HEAD]
+# spec.caches[pages].http.methods: Invalid value: only GET and HEAD can be served from a cache; set methods: [GET] or [GET, HEAD]
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

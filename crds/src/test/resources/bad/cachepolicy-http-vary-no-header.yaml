@@ -1,4 +1,4 @@
-# spec.caches[pages].http.vary: Invalid value: Accept Language is not the name of a header; write for example Accept-Language
+# spec.caches[pages].http.vary: Invalid value: Accept Language is not a valid header name; use a name such as Accept-Language
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

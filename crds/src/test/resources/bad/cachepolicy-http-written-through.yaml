@@ -1,4 +1,4 @@
-# spec.caches[pages].http: Invalid value: http caches responses, which nobody writes, so this strategy has no meaning for it; write strategy: CacheAside or RefreshAhead, or leave http out
+# spec.caches[pages].http: Invalid value: http caches responses, which the app never writes, so write strategies do not apply; set strategy: CacheAside or RefreshAhead, or remove http
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

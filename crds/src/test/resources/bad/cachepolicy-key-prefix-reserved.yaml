@@ -1,4 +1,4 @@
-# spec.keyPrefix: Invalid value: "rl:catalog:": rl: and redtier: are kept for rate limits and policy documents; write for example "catalog:"
+# spec.keyPrefix: Invalid value: "rl:catalog:": the prefixes rl: and redtier: are reserved for rate limits and policy documents; use another prefix, such as "catalog:"
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.keyPrefix: Invalid value: "catalog": keyPrefix must end with ':' and hold letters, digits and . _ - / : only (it becomes a Redis ACL pattern); write for example "catalog:"
+# spec.keyPrefix: Invalid value: "catalog": keyPrefix must end with ':' and contain letters, digits and . _ - / : only (it becomes a Redis ACL pattern); use for example "catalog:"
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

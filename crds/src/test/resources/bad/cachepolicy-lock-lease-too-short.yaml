@@ -1,4 +1,4 @@
-# spec.locks[payment].lease: Invalid value: "50ms": write a duration of at least 100ms, such as 500ms, 10s or 1m
+# spec.locks[payment].lease: Invalid value: "50ms": use a duration of at least 100ms, such as 500ms, 10s or 1m
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,5 +1,5 @@
 # spec.caches.products.storage.maxValueSize: Invalid value: "1 MB": spec.caches.products.storage.maxValueSize in body should match '^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$'
-# spec.caches[products].storage.maxValueSize: Invalid value: "1 MB": write a size of at least 64 bytes, such as "65536", 64Ki or 1Mi
+# spec.caches[products].storage.maxValueSize: Invalid value: "1 MB": use a size of at least 64 bytes, such as "65536", 64Ki or 1Mi
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

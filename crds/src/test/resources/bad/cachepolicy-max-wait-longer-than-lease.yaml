@@ -1,4 +1,4 @@
-# spec.caches[products].stampedeProtection.maxWait: Invalid value: maxWait 2s is longer than lease 1s; nobody needs to wait longer than the lock can be held: write at most 1s
+# spec.caches[products].stampedeProtection.maxWait: Invalid value: maxWait 2s is longer than lease 1s; the lock is never held that long, so set maxWait to at most 1s
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

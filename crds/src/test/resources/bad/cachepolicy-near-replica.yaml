@@ -1,4 +1,4 @@
-# spec.caches[products].readFrom: Invalid value: the nearCache would keep old values that a replica still has after a change; write readFrom: Primary, or remove nearCache
+# spec.caches[products].readFrom: Invalid value: nearCache would keep stale values read from a lagging replica; set readFrom: Primary, or remove nearCache
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.queues[mail].backoff.max: Invalid value: initial 2m is longer than max 1m: write a max of at least 2m
+# spec.queues[mail].backoff.max: Invalid value: initial 2m is longer than max 1m; set max to at least 2m
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata: {name: shop, namespace: shop}

@@ -1,4 +1,4 @@
-# spec.queues: Invalid value: not a name: Mail; write at most 63 lower-case letters, digits and '-', for example mail
+# spec.queues: Invalid value: invalid queue name: Mail; use at most 63 lower-case letters, digits and '-', for example mail
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata: {name: shop, namespace: shop}

@@ -1,4 +1,4 @@
-# spec.queues[mail].visibilityTimeout: Invalid value: "500ms": write a duration of at least 1s, such as 30s or 5m
+# spec.queues[mail].visibilityTimeout: Invalid value: "500ms": use a duration of at least 1s, such as 30s or 5m
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata: {name: shop, namespace: shop}

@@ -1,4 +1,4 @@
-# spec.caches[products].refreshAhead.threshold: Invalid value: threshold 31m is more than half of ttl 1h, so values would be loaded all the time; write at most half of ttl
+# spec.caches[products].refreshAhead.threshold: Invalid value: threshold 31m is more than half of ttl 1h, so values would be reloaded constantly; use at most half of ttl
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[products].refreshAhead: Invalid value: refreshAhead is only for strategy RefreshAhead; leave it out, or write strategy: RefreshAhead
+# spec.caches[products].refreshAhead: Invalid value: refreshAhead applies only to strategy RefreshAhead; remove refreshAhead, or set strategy: RefreshAhead
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

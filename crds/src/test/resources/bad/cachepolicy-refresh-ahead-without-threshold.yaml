@@ -1,4 +1,4 @@
-# spec.caches[products].strategy: Invalid value: strategy RefreshAhead needs refreshAhead.threshold; write for example refreshAhead: {threshold: 5m}
+# spec.caches[products].strategy: Invalid value: strategy RefreshAhead requires refreshAhead.threshold; set it, for example refreshAhead: {threshold: 5m}
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[products].onRedisFailure.mode: Invalid value: mode ServeStale serves what the near cache holds, and there is none; write nearCache: {enabled: true}, or mode: Bypass
+# spec.caches[products].onRedisFailure.mode: Invalid value: mode ServeStale serves values from the near cache, which is not enabled; set nearCache: {enabled: true}, or mode: Bypass
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

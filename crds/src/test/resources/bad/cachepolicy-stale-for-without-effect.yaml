@@ -1,4 +1,4 @@
-# spec.caches[products].onRedisFailure.staleFor: Invalid value: staleFor is only for mode ServeStale; leave it out, or write mode: ServeStale
+# spec.caches[products].onRedisFailure.staleFor: Invalid value: staleFor applies only to mode ServeStale; remove staleFor, or set mode: ServeStale
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.targetRefs[0].selector: Required value: the pods of a Deployment of this group are found by labels; write selector: {matchLabels: {app: catalog}}, or leave out the group
+# spec.targetRefs[0].selector: Required value: a Deployment outside the group apps requires a pod selector; set selector: {matchLabels: {app: catalog}}, or remove the group
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.targetRefs[0].kind: Invalid value: no policy can select a Job of group apps; write kind: Deployment, StatefulSet or DaemonSet, or the group of the kind and a selector of its pods
+# spec.targetRefs[0].kind: Invalid value: a policy cannot select a Job of group apps; set kind: Deployment, StatefulSet or DaemonSet, or set the group of that kind and a pod selector
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[products].ttl: Invalid value: "0s": write a duration of at least 100ms, such as 500ms, 10s or 5m (m is minutes, ms milliseconds)
+# spec.caches[products].ttl: Invalid value: "0s": use a duration of at least 100ms, such as 500ms, 10s or 5m (m is minutes, ms milliseconds)
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches[views].writeBehind: Invalid value: writeBehind has no effect with this strategy; remove it, or write strategy: WriteBehind
+# spec.caches[views].writeBehind: Invalid value: writeBehind applies only to strategy WriteBehind; remove writeBehind, or set strategy: WriteBehind
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata: {name: shop, namespace: shop}

@@ -1,4 +1,4 @@
-# spec.caches[products].invalidation: Invalid value: strategy WriteThrough caches what it writes, so invalidation cannot be Delete; leave invalidation out, or write strategy: CacheAside
+# spec.caches[products].invalidation: Invalid value: strategy WriteThrough caches the values that it writes, so invalidation cannot be Delete; remove invalidation, or set strategy: CacheAside
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

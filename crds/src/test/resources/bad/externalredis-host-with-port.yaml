@@ -1,4 +1,4 @@
-# spec.endpoints[0].host: Invalid value: "redis.example.com:6380": write the host alone, such as redis.example.com; the port has a field of its own: port: 6379
+# spec.endpoints[0].host: Invalid value: "redis.example.com:6380": use only the host, such as redis.example.com; set the port in its own field, such as port: 6379
 apiVersion: redtier.io/v1alpha1
 kind: ExternalRedis
 metadata:

@@ -1,4 +1,4 @@
-# spec.sentinel: Required value: mode Sentinel needs the name by which sentinels know the primary; write sentinel: {primaryName: mymaster}
+# spec.sentinel: Required value: Sentinel mode requires the name under which the sentinels monitor the primary; set sentinel: {primaryName: mymaster}
 apiVersion: redtier.io/v1alpha1
 kind: ExternalRedis
 metadata:

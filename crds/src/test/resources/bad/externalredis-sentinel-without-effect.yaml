@@ -1,4 +1,4 @@
-# spec.sentinel: Invalid value: sentinel has no effect outside mode Sentinel; remove it, or write mode: Sentinel and the sentinels' addresses as endpoints
+# spec.sentinel: Invalid value: sentinel applies only to Sentinel mode; remove it, or set mode: Sentinel and list the sentinels' addresses in endpoints
 apiVersion: redtier.io/v1alpha1
 kind: ExternalRedis
 metadata:

@@ -1,4 +1,4 @@
-# spec.endpoints: Invalid value: mode Standalone has one endpoint, where writes go; remove the others, or write the mode of the server: Sentinel or Cluster
+# spec.endpoints: Invalid value: Standalone mode takes one endpoint, the primary; remove the other endpoints, or set the mode that the server uses: Sentinel or Cluster
 apiVersion: redtier.io/v1alpha1
 kind: ExternalRedis
 metadata:

@@ -1,4 +1,4 @@
-# spec.limits[per-user].rate.burst: Invalid value: burst belongs to TokenBucket; remove it or write algorithm: TokenBucket instead of FixedWindow
+# spec.limits[per-user].rate.burst: Invalid value: burst applies only to TokenBucket; remove burst, or set algorithm: TokenBucket instead of FixedWindow
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

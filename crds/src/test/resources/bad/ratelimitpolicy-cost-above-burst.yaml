@@ -1,4 +1,4 @@
-# spec.limits[per-user].cost: Invalid value: a request of cost 11 can never pass; write at most 10, or raise rate.burst
+# spec.limits[per-user].cost: Invalid value: a request of cost 11 can never be allowed; use a cost of at most 10, or raise rate.burst
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.limits[per-user].cost: Invalid value: a request of cost 101 can never pass; write at most 100, or raise rate.limit
+# spec.limits[per-user].cost: Invalid value: a request of cost 101 can never be allowed; use a cost of at most 100, or raise rate.limit
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

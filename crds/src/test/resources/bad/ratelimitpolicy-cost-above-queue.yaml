@@ -1,4 +1,4 @@
-# spec.limits[per-user].cost: Invalid value: a request of cost 12 can never pass; write at most 11, or raise rate.queueSize
+# spec.limits[per-user].cost: Invalid value: a request of cost 12 can never be allowed; use a cost of at most 11, or raise rate.queueSize
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

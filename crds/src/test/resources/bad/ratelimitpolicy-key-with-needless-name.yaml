@@ -1,4 +1,4 @@
-# spec.limits[per-user].key[0].name: Invalid value: from: ClientIp takes no name; remove it, or write from: Header, Query or Constant
+# spec.limits[per-user].key[0].name: Invalid value: from: ClientIp takes no name; remove name, or set from: Header, Query or Constant
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.limits[per-user].key[0].name: Required value: from: Header needs a name: that of the header, for example X-User-Id
+# spec.limits[per-user].key[0].name: Required value: from: Header requires a name: the header name, for example X-User-Id
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

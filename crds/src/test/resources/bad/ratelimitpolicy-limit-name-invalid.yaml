@@ -1,4 +1,4 @@
-# spec.limits: Invalid value: not a name: per_user; write at most 63 lower-case letters, digits and '-', for example per-user
+# spec.limits: Invalid value: invalid limit name: per_user; use at most 63 lower-case letters, digits and '-', for example per-user
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.limits[per-user].rate.limit: Invalid value: limit 0 lets nothing pass; remove burst and queueSize, or write limit: 1 or more
+# spec.limits[per-user].rate.limit: Invalid value: limit 0 rejects all requests; remove burst and queueSize, or set limit: 1 or more
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

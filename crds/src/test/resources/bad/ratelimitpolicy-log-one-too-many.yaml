@@ -1,4 +1,4 @@
-# spec.limits[per-user].rate.limit: Invalid value: SlidingWindowLog remembers every request, here up to 2701 kB for each subject; write at most 100000, or algorithm: SlidingWindowCounter
+# spec.limits[per-user].rate.limit: Invalid value: SlidingWindowLog stores every request, here up to 2701 kB per key; use a limit of at most 100000, or set algorithm: SlidingWindowCounter
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.limits[per-user].when.paths: Invalid value: api/** is not a path from the root; write for example /api/**
+# spec.limits[per-user].when.paths: Invalid value: api/** does not start with /; use an absolute path, such as /api/**
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

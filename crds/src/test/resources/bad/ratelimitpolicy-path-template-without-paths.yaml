@@ -1,4 +1,4 @@
-# spec.limits[per-path].key: Invalid value: from: PathTemplate counts by the patterns of when.paths; write for example when: {paths: ["/users/{id}"]}
+# spec.limits[per-path].key: Invalid value: from: PathTemplate requires patterns in when.paths; set them, for example when: {paths: ["/users/{id}"]}
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.limits[per-user].rate.queueSize: Invalid value: queueSize belongs to LeakyBucket; remove it or write algorithm: LeakyBucket instead of TokenBucket
+# spec.limits[per-user].rate.queueSize: Invalid value: queueSize applies only to LeakyBucket; remove queueSize, or set algorithm: LeakyBucket instead of TokenBucket
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.targetRefs[0].selector: Invalid value: an empty selector would mean every pod; write matchLabels with the labels of the workload's pods
+# spec.targetRefs[0].selector: Invalid value: an empty selector would match every pod; set matchLabels to the labels of the workload's pods
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.targetRefs[0].selector: Invalid value: a Deployment of group apps is found by its name; remove the selector, or write the group of the kind
+# spec.targetRefs[0].selector: Invalid value: a Deployment of group apps is selected by name; remove the selector, or set the group of the kind
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

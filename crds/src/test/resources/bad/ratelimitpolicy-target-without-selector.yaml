@@ -1,4 +1,4 @@
-# spec.targetRefs[0].selector: Required value: the pods of a Rollout of this group are found by labels; write selector: {matchLabels: {app: catalog}}
+# spec.targetRefs[0].selector: Required value: a Rollout outside the group apps requires a pod selector; set selector: {matchLabels: {app: catalog}}
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.destination: Invalid value: write one place: pvc: {claimName: backups}, or s3: {bucket: backups}
+# spec.destination: Invalid value: set exactly one destination: pvc: {claimName: backups}, or s3: {bucket: backups}
 apiVersion: redtier.io/v1alpha1
 kind: RedisBackup
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.enabled: Invalid value: auth.enabled cannot be changed: create another RedisCluster with the auth you want and move the data
+# spec.auth.enabled: Invalid value: auth.enabled is immutable; create a new RedisCluster with the auth you want and migrate the data
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.backup.schedule: Invalid value: "daily": write five fields: minute, hour, day of the month, month, day of the week, such as 0 3 * * *; or a macro such as @daily
+# spec.backup.schedule: Invalid value: "daily": use five fields: minute, hour, day of the month, month, day of the week, such as 0 3 * * *; or a macro such as @daily
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.bindingUser: Invalid value: bindingUser has no effect with enabled: false; remove it or write enabled: true
+# spec.auth.bindingUser: Invalid value: bindingUser has no effect with enabled: false; remove it, or set enabled: true
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

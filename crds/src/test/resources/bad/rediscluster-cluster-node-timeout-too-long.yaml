@@ -1,4 +1,4 @@
-# spec.cluster.nodeTimeout: Invalid value: "6m": write a duration from 1s to 5m, such as 5s or 15s; with less, a short pause of the network is a failover
+# spec.cluster.nodeTimeout: Invalid value: "6m": use a duration from 1s to 5m, such as 5s or 15s; with a shorter timeout, a brief network interruption causes a failover
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

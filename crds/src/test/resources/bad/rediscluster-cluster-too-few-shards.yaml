@@ -1,4 +1,4 @@
-# spec.shards: Invalid value: 2: at least 3 primaries are needed so that two can elect a replica when one fails; write shards: 3, or use mode Sentinel
+# spec.shards: Invalid value: 2: at least 3 primaries are needed so that two can elect a replica when one fails; set shards: 3, or use Sentinel mode
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.sentinel: Invalid value: mode Cluster has no sentinels, its nodes elect a new primary themselves; remove sentinel
+# spec.sentinel: Invalid value: Cluster mode has no sentinels, because its nodes elect a new primary; remove sentinel
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

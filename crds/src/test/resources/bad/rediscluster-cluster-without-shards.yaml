@@ -1,4 +1,4 @@
-# spec.shards: Required value: mode Cluster needs shards; write shards: 3
+# spec.shards: Required value: Cluster mode requires shards; set shards: 3
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

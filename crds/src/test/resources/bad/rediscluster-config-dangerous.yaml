@@ -1,4 +1,4 @@
-# spec.config: Invalid value: loadmodule would let a configuration run code or bypass protection, so it is not allowed; remove it from config
+# spec.config: Invalid value: loadmodule is not allowed, because it could run code or bypass security controls; remove it from config
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

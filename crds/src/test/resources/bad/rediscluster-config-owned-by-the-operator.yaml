@@ -1,4 +1,4 @@
-# spec.config: Invalid value: replicaof is owned by the operator; remove it from config
+# spec.config: Invalid value: replicaof is managed by the operator; remove it from config
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

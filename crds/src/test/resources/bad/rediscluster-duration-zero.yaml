@@ -1,4 +1,4 @@
-# spec.sentinel.failoverTimeout: Invalid value: "0s": write a duration from 1s to 1h, such as 10s
+# spec.sentinel.failoverTimeout: Invalid value: "0s": use a duration from 1s to 1h, such as 10s
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

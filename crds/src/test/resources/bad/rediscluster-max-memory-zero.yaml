@@ -1,4 +1,4 @@
-# spec.memory.maxMemory: Invalid value: "0": write a size of at least 1Mi, such as 512Mi or 2Gi; a number alone is in bytes, and m means a thousandth
+# spec.memory.maxMemory: Invalid value: "0": use a size of at least 1Mi, such as 512Mi or 2Gi; a number without a unit means bytes, and m means a thousandth
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.mode: Invalid value: "Sentinel": mode cannot be changed from Standalone to Sentinel: create another RedisCluster with mode Sentinel and move the data
+# spec.mode: Invalid value: "Sentinel": mode cannot be changed from Standalone to Sentinel; create a new RedisCluster with mode Sentinel and migrate the data
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

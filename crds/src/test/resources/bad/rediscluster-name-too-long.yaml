@@ -1,4 +1,4 @@
-# <nil>: Invalid value: metadata.name becomes part of Service and pod names: write at most 40 lower-case letters, digits and '-', starting with a letter
+# <nil>: Invalid value: metadata.name is used in Service and pod names; use at most 40 lower-case letters, digits and '-', starting with a letter
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.passwordSecretRef: Invalid value: passwordSecretRef has no effect with enabled: false; remove it or write enabled: true
+# spec.auth.passwordSecretRef: Invalid value: passwordSecretRef has no effect with enabled: false; remove it, or set enabled: true
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

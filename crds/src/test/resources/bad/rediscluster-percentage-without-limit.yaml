@@ -1,4 +1,4 @@
-# spec.memory.maxMemoryPercentOfLimit: Invalid value: maxMemoryPercentOfLimit needs resources.limits.memory, for example 1Gi; or write memory.maxMemory
+# spec.memory.maxMemoryPercentOfLimit: Invalid value: maxMemoryPercentOfLimit requires resources.limits.memory; set that limit, for example to 1Gi, or use memory.maxMemory instead
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.persistence.mode: Invalid value: mode cannot be changed: create another RedisCluster with the mode you want and move the data
+# spec.persistence.mode: Invalid value: persistence.mode is immutable; create a new RedisCluster with the mode you want and migrate the data
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.persistence.size: Required value: mode Snapshot or AppendOnly needs size, for example 10Gi
+# spec.persistence.size: Required value: mode Snapshot or AppendOnly requires size, for example 10Gi
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.podTemplate.metadata.annotations: Invalid value: container.apparmor.security.beta.kubernetes.io/redis belongs to Redtier, or would take protection from the pods, so it is not allowed; remove it
+# spec.podTemplate.metadata.annotations: Invalid value: container.apparmor.security.beta.kubernetes.io/redis is reserved for Redtier or would weaken pod security; remove it
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.podTemplate.metadata.labels: Invalid value: Redtier finds its pods by the label redtier.io/component; remove it, or use a name of your own, for example example.com/team
+# spec.podTemplate.metadata.labels: Invalid value: the label redtier.io/component is reserved for the pod selectors of Redtier; remove it, or use a custom name, for example example.com/team
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.podTemplate.metadata.labels: Invalid value: write values of labels with letters, digits, '-', '_' and '.', beginning and ending with a letter or digit; anything else can be an annotation
+# spec.podTemplate.metadata.labels: Invalid value: label values can contain only letters, digits, '-', '_' and '.', and must start and end with a letter or digit; use an annotation for other values
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

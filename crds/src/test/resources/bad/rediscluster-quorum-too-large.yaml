@@ -1,4 +1,4 @@
-# spec.sentinel.quorum: Invalid value: a quorum of 4 can never be reached by 3 sentinels; write 2, or raise replicas
+# spec.sentinel.quorum: Invalid value: a quorum of 4 can never be reached by 3 sentinels; set quorum: 2, or raise replicas
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

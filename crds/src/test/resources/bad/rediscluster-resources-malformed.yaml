@@ -1,5 +1,5 @@
-# spec.resources.requests: Invalid value: write each as a quantity, for example cpu: 500m or memory: 1Gi
-# spec.resources.limits: Invalid value: write each as a quantity, for example cpu: 500m or memory: 1Gi
+# spec.resources.requests: Invalid value: each value must be a quantity, for example cpu: 500m or memory: 1Gi
+# spec.resources.limits: Invalid value: each value must be a quantity, for example cpu: 500m or memory: 1Gi
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.restoreFrom: Invalid value: write backup: NAME for a RedisBackup of this namespace; or, where there is none any more, path and destination
+# spec.restoreFrom: Invalid value: set backup to the name of a RedisBackup in this namespace; if the RedisBackup no longer exists, set path and destination instead
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

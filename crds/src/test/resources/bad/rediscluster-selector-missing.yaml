@@ -1,4 +1,4 @@
-# spec.access.allowedNamespaces.selector: Invalid value: selector is needed with from: Selector and has no effect otherwise; write both or neither
+# spec.access.allowedNamespaces.selector: Invalid value: selector is required with from: Selector and has no effect otherwise; set both or neither
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,5 +1,5 @@
-# spec.shards: Invalid value: shards has no effect outside mode Cluster; remove it
-# spec.cluster: Invalid value: cluster has no effect outside mode Cluster; remove it
+# spec.shards: Invalid value: shards has no effect outside Cluster mode; remove it
+# spec.cluster: Invalid value: cluster has no effect outside Cluster mode; remove it
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

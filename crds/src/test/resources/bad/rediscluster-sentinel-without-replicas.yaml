@@ -1,4 +1,4 @@
-# spec.replicas: Invalid value: mode Sentinel needs at least 1 replica to fail over to; write replicas: 2
+# spec.replicas: Invalid value: Sentinel mode requires at least 1 replica to fail over to; set replicas: 2
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

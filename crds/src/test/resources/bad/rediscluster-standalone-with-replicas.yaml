@@ -1,4 +1,4 @@
-# spec.replicas: Invalid value: mode Standalone has a single node; write replicas: 0, or use mode Sentinel
+# spec.replicas: Invalid value: Standalone mode has a single node; set replicas: 0, or use Sentinel mode
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

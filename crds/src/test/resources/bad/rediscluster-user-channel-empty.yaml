@@ -1,4 +1,4 @@
-# spec.auth.users[0].channels: Invalid value: a pattern of channels has no blanks and is not empty; write for example "news:*"
+# spec.auth.users[0].channels: Invalid value: a channel pattern must not be empty or contain spaces; use a pattern such as "news:*"
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

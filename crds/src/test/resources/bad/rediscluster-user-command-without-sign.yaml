@@ -1,4 +1,4 @@
-# spec.auth.users[0].commands: Invalid value: not a rule about commands: get; write each with + or - before it, in lower case, for example "+get" or "+@read"
+# spec.auth.users[0].commands: Invalid value: invalid command rule: get; start each rule with + or - and use lower case, for example "+get" or "+@read"
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

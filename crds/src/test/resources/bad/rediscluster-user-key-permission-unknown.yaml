@@ -1,4 +1,4 @@
-# spec.auth.users[0].keys: Invalid value: a pattern that begins with % is written %R~pattern to allow reading, %W~pattern to allow writing; write for example "%R~catalog:*"
+# spec.auth.users[0].keys: Invalid value: a key pattern that starts with % must be %R~pattern for read access or %W~pattern for write access, for example "%R~catalog:*"
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.users[0].keys: Invalid value: a pattern of keys has no blanks and is not empty; write for example "reports:*"
+# spec.auth.users[0].keys: Invalid value: a key pattern must not be empty or contain spaces; use a pattern such as "reports:*"
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.users[0].name: Invalid value: "my user": a name has letters, digits and _ . - only and begins and ends with a letter or digit; write for example reports
+# spec.auth.users[0].name: Invalid value: "my user": a username can contain only letters, digits and _ . - and must start and end with a letter or digit, for example reports
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

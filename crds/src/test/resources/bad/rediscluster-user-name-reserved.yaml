@@ -1,4 +1,4 @@
-# spec.auth.users[0].name: Invalid value: "redtier-probe": names that begin with redtier- are kept for the users that the operator makes; write another name, for example reports
+# spec.auth.users[0].name: Invalid value: "redtier-probe": names that start with redtier- are reserved for users that the operator creates; use another name, for example reports
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.users[0].name: Invalid value: "default": the user default has all rights, its password is that of spec.auth.passwordSecretRef; write another name, for example reports
+# spec.auth.users[0].name: Invalid value: "default": the user default has all permissions and gets its password from spec.auth.passwordSecretRef; use another name, for example reports
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.auth.users: Invalid value: users have no effect with enabled: false, anybody may do anything then; remove them or write enabled: true
+# spec.auth.users: Invalid value: users have no effect with enabled: false, because every client then has full access; remove users, or set enabled: true
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

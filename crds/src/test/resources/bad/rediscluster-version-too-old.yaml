@@ -1,4 +1,4 @@
-# spec.version: Invalid value: "6.2": write a Redis version from 7.0 on in quotes, for example "8.0" or "8.0.2"; for Valkey or another registry use image
+# spec.version: Invalid value: "6.2": use a quoted Redis version of 7.0 or later, for example "8.0" or "8.0.2"; for Valkey or another registry, set image instead
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.persistence.size: Invalid value: size can only grow: write the former size or more, or create another RedisCluster and move the data
+# spec.persistence.size: Invalid value: size can only increase; use the previous size or more, or create a new RedisCluster and migrate the data
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

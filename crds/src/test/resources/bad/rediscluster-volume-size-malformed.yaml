@@ -1,4 +1,4 @@
-# spec.persistence.size: Invalid value: "ten gigabytes": write a size of at least 1Mi, such as 512Mi or 2Gi; a number alone is in bytes, and m means a thousandth
+# spec.persistence.size: Invalid value: "ten gigabytes": use a size of at least 1Mi, such as 512Mi or 2Gi; a number without a unit means bytes, and m means a thousandth
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

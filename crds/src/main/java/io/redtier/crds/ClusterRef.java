@@ -14,7 +14,8 @@ public class ClusterRef {
 
     // No default in the schema: the API server would fill it in for policies that it has stored before, too.
     @JsonPropertyDescription(
-            "RedisCluster: one that the operator runs; ExternalRedis: one that something else runs. Default: RedisCluster.")
+            "RedisCluster: a Redis that the operator manages. ExternalRedis: a Redis that is managed outside Redtier."
+                    + " Default: RedisCluster.")
     private ClusterKind kind;
 
     @JsonPropertyDescription("Name of the RedisCluster or ExternalRedis.")
@@ -24,7 +25,8 @@ public class ClusterRef {
     private String name;
 
     @JsonPropertyDescription(
-            "Namespace of the RedisCluster or ExternalRedis. Default: the policy's own namespace. Another namespace needs its access.allowedNamespaces to admit this one.")
+            "Namespace of the RedisCluster or ExternalRedis. A resource in another namespace must allow the policy's "
+                    + "namespace in access.allowedNamespaces. Default: the namespace of the policy.")
     @Size(min = 1, max = 63)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String namespace;

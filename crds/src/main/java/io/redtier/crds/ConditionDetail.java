@@ -18,6 +18,6 @@ public class ConditionDetail {
     @Required
     private String type;
 
-    @JsonPropertyDescription("All that is to be said of it, with the commands that help.")
+    @JsonPropertyDescription("The full message of the condition, including commands for diagnosis and repair.")
     private String message;
 }

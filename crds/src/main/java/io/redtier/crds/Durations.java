@@ -12,20 +12,20 @@ public final class Durations {
     /** CEL: any duration, zero included. */
     public static final String VALID = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')";
 
-    public static final String VALID_MESSAGE = "write a duration such as 0s, 500ms, 10s, 5m or 1h30m";
+    public static final String VALID_MESSAGE = "use a duration such as 0s, 500ms, 10s, 5m or 1h30m";
 
     /** CEL: a duration above zero. */
     public static final String POSITIVE =
             "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) > duration('0s')";
 
-    public static final String POSITIVE_MESSAGE = "write a duration greater than zero, such as 500ms, 10s, 5m or 1h30m";
+    public static final String POSITIVE_MESSAGE = "use a duration greater than zero, such as 500ms, 10s, 5m or 1h30m";
 
     /** CEL: a duration that nobody writes for minutes, as 5ms is. */
     public static final String AT_LEAST_100MS =
             "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('100ms')";
 
     public static final String AT_LEAST_100MS_MESSAGE =
-            "write a duration of at least 100ms, such as 500ms, 10s or 5m (m is minutes, ms milliseconds)";
+            "use a duration of at least 100ms, such as 500ms, 10s or 5m (m is minutes, ms milliseconds)";
 
     private Durations() {}
 }

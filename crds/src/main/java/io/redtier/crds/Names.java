@@ -10,10 +10,10 @@ public final class Names {
     public static final String ALONE = "self.matches('" + PATTERN + "')";
 
     public static final String ALONE_MESSAGE =
-            "write the name alone, as kubectl get shows it: in lower case, without kind, namespace and blanks";
+            "use only the name, as kubectl get shows it: in lower case, without kind, namespace or spaces";
 
     /** Told of the same form where it is an API group. */
-    public static final String GROUP_MESSAGE = "write the group alone, without a version, such as apps";
+    public static final String GROUP_MESSAGE = "use only the API group, without a version, such as apps";
 
     private Names() {}
 }

@@ -12,7 +12,7 @@ import lombok.Data;
 @Data
 public class SecretRef {
 
-    @JsonPropertyDescription("Name of the Secret. It needs the label redtier.io/use=allowed.")
+    @JsonPropertyDescription("Name of the Secret. The Secret must have the label redtier.io/use=allowed.")
     @Required
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)

@@ -8,7 +8,7 @@ public final class Sizes {
             "(type(self) == int && self >= 1048576) || (type(self) == string && isQuantity(self) && !quantity(self).isLessThan(quantity('1Mi')))";
 
     public static final String AT_LEAST_1MI_MESSAGE =
-            "write a size of at least 1Mi, such as 512Mi or 2Gi; a number alone is in bytes, and m means a thousandth";
+            "use a size of at least 1Mi, such as 512Mi or 2Gi; a number without a unit means bytes, and m means a thousandth";
 
     private Sizes() {}
 }

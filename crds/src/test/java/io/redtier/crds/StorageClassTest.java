@@ -37,7 +37,7 @@ class StorageClassTest {
         assertThatThrownBy(() -> Resources.schema(fast).admit(fast, stored))
                 .isInstanceOf(InvalidObjectException.class)
                 .hasMessageContaining("spec.persistence.storageClassName")
-                .hasMessageContaining("storageClassName cannot be changed once there is data");
+                .hasMessageContaining("storageClassName cannot be changed after data is stored");
     }
 
     private static ObjectNode read(String storageClass) throws Exception {

@@ -168,7 +168,8 @@ class ChartIT {
         assertThat(at(job, "/spec/template/spec/initContainers/0/command")).isEqualTo("[\"sleep\",\"300\"]");
         assertThat(at(job, "/spec/template/spec/containers/0/command")).contains("delete", "deployment/catalog-blue");
 
-        assertThat(template("retire=blue")).contains("blue still gets 100 of 100 requests");
-        assertThat(template("gateway.enabled=true", "colours.blue.weight=90")).contains("make 90; let them make 100");
+        assertThat(template("retire=blue")).contains("blue still has weight 100; move its weight");
+        assertThat(template("gateway.enabled=true", "colours.blue.weight=90"))
+                .contains("add up to 90; they must add up to 100");
     }
 }

@@ -28,19 +28,19 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @ValidationRule(
         value = "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,56}[a-z0-9])?$')",
-        message = "metadata.name becomes the name of a Job: write at most 58 lower-case letters, digits and '-'")
+        message = "metadata.name is used as the name of a Job; use at most 58 lower-case letters, digits and '-'")
 public class RedisBackup extends CustomResource<RedisBackupSpec, RedisBackupStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;
 
     @Required
-    @JsonPropertyDescription("What to back up, and to where.")
+    @JsonPropertyDescription("The RedisCluster to back up and the destination of the backup.")
     @Override
     public RedisBackupSpec getSpec() {
         return super.getSpec();
     }
 
-    @JsonPropertyDescription("How far it is, and what it holds.")
+    @JsonPropertyDescription("The progress and contents of the backup.")
     @Override
     public RedisBackupStatus getStatus() {
         return super.getStatus();

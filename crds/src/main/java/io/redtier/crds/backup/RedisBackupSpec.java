@@ -9,14 +9,14 @@ import lombok.Data;
 
 /** What a backup is of. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(value = "self == oldSelf", message = "a backup can't be changed; create another one")
+@ValidationRule(value = "self == oldSelf", message = "the spec of a RedisBackup is immutable; create a new RedisBackup")
 @Data
 public class RedisBackupSpec {
 
-    @JsonPropertyDescription("The RedisCluster of this namespace to back up.")
+    @JsonPropertyDescription("The RedisCluster to back up, in the same namespace.")
     @Required
     private BackedUpCluster clusterRef;
 
-    @JsonPropertyDescription("Where to keep it. Default: spec.backup.destination of the RedisCluster.")
+    @JsonPropertyDescription("Where the backup is stored. Default: spec.backup.destination of the RedisCluster.")
     private BackupDestination destination;
 }

@@ -17,40 +17,42 @@ import lombok.Data;
 public class RedisBackupStatus {
 
     @JsonPropertyDescription(
-            "Pending, Running (snapshots are being stored), Verifying (they are being loaded into a Redis of their own),"
-                    + " Succeeded or Failed.")
+            "Pending, Running (snapshots are being stored), Verifying (snapshots are being loaded into a temporary "
+                    + "Redis as a test restore), Succeeded or Failed.")
     private BackupPhase phase;
 
-    @JsonPropertyDescription("How far the phase is, such as 2 of 6 snapshots stored, 1.4 GiB read.")
+    @JsonPropertyDescription("Progress of the current phase, such as 2 of 6 snapshots stored, 1.4 GiB read.")
     private String progress;
 
-    @JsonPropertyDescription("When it began.")
+    @JsonPropertyDescription("Time when the backup started.")
     private String startedAt;
 
-    @JsonPropertyDescription("When it was verified, or had failed.")
+    @JsonPropertyDescription("Time when the backup was verified or failed.")
     private String completedAt;
 
-    @JsonPropertyDescription("Mode of the RedisCluster; a new one of the same mode can be made from it.")
+    @JsonPropertyDescription(
+            "Mode of the RedisCluster. The backup can be restored into a new RedisCluster of the same mode.")
     private Mode mode;
 
-    @JsonPropertyDescription("Number of snapshots: one for each shard, and one in other modes.")
+    @JsonPropertyDescription("Number of snapshots: one per shard in Cluster mode, and one in the other modes.")
     private Integer shards;
 
-    @JsonPropertyDescription("Number of keys that were counted after loading it.")
+    @JsonPropertyDescription("Number of keys counted after the test restore.")
     private Long keys;
 
-    @JsonPropertyDescription("Size of its files, such as 1.2 GiB.")
+    @JsonPropertyDescription("Total size of the backup files, such as 1.2 GiB.")
     private String size;
 
-    @JsonPropertyDescription("The oldest server that can load it, such as Redis 7.2.")
+    @JsonPropertyDescription("The oldest server version that can load the backup, such as Redis 7.2.")
     private String readableBy;
 
-    @JsonPropertyDescription("Where it is kept.")
+    @JsonPropertyDescription("Where the backup is stored.")
     private BackupDestination destination;
 
-    @JsonPropertyDescription("Its folder there, such as shop/cache/cache-20261221-0300.")
+    @JsonPropertyDescription("Directory of the backup in the destination, such as shop/cache/cache-20261221-0300.")
     private String path;
 
-    @JsonPropertyDescription("Condition Verified: whether all of it could be loaded, or why there is no backup.")
+    @JsonPropertyDescription(
+            "Conditions. Verified reports whether the test restore loaded the complete backup, or why the backup failed.")
     private List<Condition> conditions;
 }

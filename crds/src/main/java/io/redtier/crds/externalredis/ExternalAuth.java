@@ -11,14 +11,15 @@ import lombok.Data;
 @Data
 public class ExternalAuth {
 
-    @JsonPropertyDescription("The login by which the operator connects.")
+    @JsonPropertyDescription("The credentials that the operator connects with.")
     @Required
     private LoginSecretRef secretRef;
 
     @JsonPropertyDescription(
-            "Whether each workload gets a user of its own, with its own keys alone. IfPossible: if the server lets this"
-                    + " login make users, else all workloads get this login; Always: no workload gets this login; Never: all"
-                    + " get it. Default: IfPossible.")
+            "Whether each workload gets a dedicated ACL user that can access only the workload's keys. IfPossible: "
+                    + "dedicated users if the server allows the credentials in secretRef to create users; otherwise all "
+                    + "workloads share those credentials. Always: workloads never get those credentials. Never: all workloads "
+                    + "share those credentials. Default: IfPossible.")
     @Default("IfPossible")
     private OwnUsers ownUsers;
 }

@@ -22,10 +22,10 @@ public class ExternalEndpoint {
     @Size(min = 1, max = 253)
     @ValidationRule(
             value = "self.matches('" + NAME + "') || self.matches('" + IPV6 + "')",
-            message = "write the host alone, such as redis.example.com; the port has a field of its own: port: 6379")
+            message = "use only the host, such as redis.example.com; set the port in its own field, such as port: 6379")
     private String host;
 
-    @JsonPropertyDescription("Port. Default: 6379; of sentinels 26379.")
+    @JsonPropertyDescription("TCP port. Default: 6379, or 26379 for sentinels.")
     @Min(1)
     @Max(65535)
     private Integer port;

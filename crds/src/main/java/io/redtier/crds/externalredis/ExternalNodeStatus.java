@@ -15,10 +15,10 @@ import lombok.NoArgsConstructor;
 @AllArgsConstructor
 public class ExternalNodeStatus {
 
-    @JsonPropertyDescription("Host and port, as the servers name them.")
+    @JsonPropertyDescription("Host and port, as the servers report them.")
     @Required
     private String address;
 
-    @JsonPropertyDescription("Primary, Replica, or Unknown while it does not answer.")
+    @JsonPropertyDescription("Primary, Replica, or Unknown while the Redis node does not respond.")
     private NodeRole role;
 }

@@ -26,20 +26,21 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @ValidationRule(
         value = "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')",
-        message = "metadata.name becomes part of other names: write at most 40 lower-case letters, digits and '-',"
-                + " starting with a letter")
+        message =
+                "metadata.name is used in the names of other objects; use at most 40 lower-case letters, digits and '-', "
+                        + "starting with a letter")
 public class ExternalRedis extends CustomResource<ExternalRedisSpec, ExternalRedisStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;
 
     @Required
-    @JsonPropertyDescription("Where the Redis is, and how to log in.")
+    @JsonPropertyDescription("The addresses and credentials of the external Redis.")
     @Override
     public ExternalRedisSpec getSpec() {
         return super.getSpec();
     }
 
-    @JsonPropertyDescription("What the operator has found there.")
+    @JsonPropertyDescription("The state of the external Redis, as last observed by the operator.")
     @Override
     public ExternalRedisStatus getStatus() {
         return super.getStatus();

@@ -16,50 +16,52 @@ import lombok.Data;
 @ValidationRule(
         value = "self.mode != 'Standalone' || size(self.endpoints) == 1",
         message =
-                "mode Standalone has one endpoint, where writes go; remove the others, or write the mode of the server:"
-                        + " Sentinel or Cluster",
+                "Standalone mode takes one endpoint, the primary; remove the other endpoints, or set the mode that the "
+                        + "server uses: Sentinel or Cluster",
         fieldPath = ".endpoints")
 @ValidationRule(
         value = "self.mode != 'Sentinel' || has(self.sentinel)",
-        message = "mode Sentinel needs the name by which sentinels know the primary; write sentinel: {primaryName:"
-                + " mymaster}",
+        message = "Sentinel mode requires the name under which the sentinels monitor the primary; set sentinel: "
+                + "{primaryName: mymaster}",
         fieldPath = ".sentinel",
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "self.mode == 'Sentinel' || !has(self.sentinel)",
-        message = "sentinel has no effect outside mode Sentinel; remove it, or write mode: Sentinel and the sentinels'"
-                + " addresses as endpoints",
+        message = "sentinel applies only to Sentinel mode; remove it, or set mode: Sentinel and list the sentinels' "
+                + "addresses in endpoints",
         fieldPath = ".sentinel")
 @Data
 public class ExternalRedisSpec {
 
     @JsonPropertyDescription(
-            "Standalone: one address for writes, with or without replicas behind it; Sentinel: endpoints are sentinels,"
-                    + " which name the primary; Cluster: a Redis Cluster, whose nodes name each other.")
+            "Standalone: one address for writes, with or without replicas. Sentinel: the endpoints are sentinels, "
+                    + "which report the primary. Cluster: a Redis Cluster, whose other nodes are discovered from the endpoints.")
     @Required
     private Mode mode;
 
     @JsonPropertyDescription(
-            "Addresses, as the apps reach them: of the primary, of the sentinels, or of some nodes of the Redis Cluster.")
+            "Addresses of the primary, of the sentinels, or of some nodes of the Redis Cluster. The apps must be able"
+                    + " to reach these addresses.")
     @Required
     @Size(min = 1, max = 16)
     private List<ExternalEndpoint> endpoints;
 
-    @JsonPropertyDescription("What sentinels have to be told; needed in mode Sentinel.")
+    @JsonPropertyDescription("Settings for connecting to the sentinels. Required in Sentinel mode.")
     private ExternalSentinel sentinel;
 
-    @JsonPropertyDescription("How to log in. Default: without a password.")
+    @JsonPropertyDescription("Authentication settings. Default: no password.")
     private ExternalAuth auth;
 
-    @JsonPropertyDescription("Encryption of all connections, also to sentinels. Default: none.")
+    @JsonPropertyDescription("TLS for all connections, including connections to sentinels. Default: no TLS.")
     private ExternalTls tls;
 
     @JsonPropertyDescription(
-            "Address that leads to replicas. The binding Secrets of workloads name it as read-host and read-port, for"
-                    + " clients of their own; the library finds replicas by itself. Default: none.")
+            "Address of the replicas. The binding Secrets of workloads publish it as read-host and read-port for "
+                    + "other Redis clients. The Redtier library discovers replicas automatically. Default: none.")
     private ExternalEndpoint readEndpoint;
 
-    @JsonPropertyDescription("Who may point policies at this Redis. Default: policies of its own namespace.")
+    @JsonPropertyDescription(
+            "Which namespaces can reference this ExternalRedis in policies. Default: only the namespace of the ExternalRedis.")
     @Default("{}")
     private AccessSpec access;
 }

@@ -15,29 +15,31 @@ import lombok.Data;
 @Data
 public class ExternalRedisStatus {
 
-    @JsonPropertyDescription("The server and its version, such as Redis 7.2.4 or Valkey 8.0.1.")
+    @JsonPropertyDescription("The server product and version, such as Redis 7.2.4 or Valkey 8.0.1.")
     private String server;
 
-    @JsonPropertyDescription("The nodes: primaries, and replicas that they know.")
+    @JsonPropertyDescription("The Redis nodes: the primaries and the replicas that they report.")
     private List<ExternalNodeStatus> nodes;
 
     @JsonPropertyDescription(
-            "What Redis does when its memory is full (maxmemory-policy). Locks, queues and write-behind need noeviction.")
+            "The eviction policy of the server (maxmemory-policy). Locks, queues and write-behind caches require noeviction.")
     private String evictionPolicy;
 
-    @JsonPropertyDescription("Whether it writes an append-only file. Queues and write-behind need it.")
+    @JsonPropertyDescription(
+            "Whether the server writes an append-only file (AOF). Queues and write-behind caches require AOF.")
     private Boolean appendOnly;
 
     @JsonPropertyDescription(
-            "How workloads log in. Own: each by a user that may use its own keys alone; Shared: all by the given login;"
-                    + " None: without a password.")
+            "How workloads authenticate. Own: each workload has a dedicated ACL user that can access only its keys. "
+                    + "Shared: all workloads use the user-provided credentials. None: no password is used.")
     private WorkloadLogins workloadLogins;
 
     @JsonPropertyDescription(
-            "Conditions: Ready (reachable, of the stated mode and of a supported version), WorkloadsIsolated (no workload"
-                    + " can touch another's keys), KeepsKeys (nothing is evicted, so that locks are safe).")
+            "Conditions: Ready (the server is reachable, runs in the configured mode and has a supported version), "
+                    + "WorkloadsIsolated (no workload can access the keys of another workload) and KeepsKeys (the server evicts"
+                    + " no keys, so locks are safe).")
     private List<Condition> conditions;
 
-    @JsonPropertyDescription("The whole messages of those conditions that have a short one.")
+    @JsonPropertyDescription("The full messages of conditions whose message was truncated.")
     private List<ConditionDetail> details;
 }

@@ -13,16 +13,18 @@ import lombok.Data;
 public class ExternalSentinel {
 
     @JsonPropertyDescription(
-            "Name by which the sentinels know the primary, as in their line \"sentinel monitor <name>\"; often mymaster.")
+            "Name under which the sentinels monitor the primary, as in their directive \"sentinel monitor <name>\". "
+                    + "Often mymaster.")
     @Required
     @Size(min = 1, max = 128)
     @ValidationRule(
             value = "self.matches('^[A-Za-z0-9._-]+$')",
             message =
-                    "sentinels know names of letters, digits and . _ - only; write the one after \"sentinel monitor\" in"
-                            + " sentinel.conf")
+                    "primaryName can contain only letters, digits and . _ -; use the name after \"sentinel monitor\" in sentinel.conf")
     private String primaryName;
 
-    @JsonPropertyDescription("Login of the sentinels themselves, which is not that of Redis. Default: they need none.")
+    @JsonPropertyDescription(
+            "Credentials for the sentinels, which are separate from the credentials for Redis. Default: no "
+                    + "authentication to sentinels.")
     private LoginSecretRef secretRef;
 }

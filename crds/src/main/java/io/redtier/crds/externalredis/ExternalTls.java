@@ -11,13 +11,14 @@ import lombok.Data;
 @Data
 public class ExternalTls {
 
-    @JsonPropertyDescription("Whether the servers speak TLS. Default: true.")
+    @JsonPropertyDescription("Whether connections to the servers use TLS. Default: true.")
     @Default("true")
     private Boolean enabled;
 
     @JsonPropertyDescription(
-            "A Secret with ca.crt, the authority of the servers' certificates, and tls.crt and tls.key if clients have to"
-                    + " show one, too. Every certificate must name the host of the first endpoint then. Workloads get all"
-                    + " three. Default: public authorities, as of ElastiCache.")
+            "A Secret with ca.crt, the CA of the server certificates. If the servers require client certificates "
+                    + "(mTLS), add tls.crt and tls.key. With this Secret, every server certificate must be valid for the host "
+                    + "of the first endpoint. Workloads receive all three files. Default: public CAs are trusted, as needed for"
+                    + " ElastiCache.")
     private SecretRef secretRef;
 }

@@ -15,14 +15,16 @@ import lombok.Data;
 public class LoginSecretRef {
 
     @JsonPropertyDescription(
-            "Name of the Secret, in the namespace of the ExternalRedis. It needs the label redtier.io/use=allowed.")
+            "Name of the Secret, in the namespace of the ExternalRedis. The Secret must have the label "
+                    + "redtier.io/use=allowed.")
     @Required
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String name;
 
     @JsonPropertyDescription(
-            "Key of the user's name in the Secret; without such an entry it is the default user. Default: username.")
+            "Key of the username in the Secret. If the Secret has no such key, the Redis user default is used. "
+                    + "Default: username.")
     @Size(min = 1, max = 253)
     @Default("username")
     private String usernameKey;

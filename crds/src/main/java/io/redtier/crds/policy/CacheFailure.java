@@ -13,18 +13,20 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.staleFor) || self.mode == 'ServeStale'",
-        message = "staleFor is only for mode ServeStale; leave it out, or write mode: ServeStale",
+        message = "staleFor applies only to mode ServeStale; remove staleFor, or set mode: ServeStale",
         fieldPath = ".staleFor")
 @Data
 public class CacheFailure {
 
     @JsonPropertyDescription(
-            "Bypass: load from the source, nothing is cached; ServeStale: serve what the near cache still has, else as Bypass; Fail: the call fails. Default: Bypass.")
+            "Bypass: values are loaded from the source and not cached. ServeStale: values still in the near cache are"
+                    + " served, and other reads behave as in Bypass. Fail: the call fails. Default: Bypass.")
     @Default("Bypass")
     private CacheFailureMode mode;
 
     @JsonPropertyDescription(
-            "ServeStale only: how long after nearCache.ttl a value is still served while Redis cannot be reached. Default: 10m.")
+            "How long after nearCache.ttl a value is still served while Redis is unreachable. Applies only to "
+                    + "ServeStale. Default: 10m.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.AT_LEAST_100MS, message = Durations.AT_LEAST_100MS_MESSAGE)

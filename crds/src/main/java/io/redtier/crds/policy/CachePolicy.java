@@ -31,13 +31,13 @@ public class CachePolicy extends CustomResource<CachePolicySpec, PolicyStatus> i
     private static final long serialVersionUID = 1;
 
     @Required
-    @JsonPropertyDescription("What the CachePolicy should do.")
+    @JsonPropertyDescription("The desired state of the CachePolicy.")
     @Override
     public CachePolicySpec getSpec() {
         return super.getSpec();
     }
 
-    @JsonPropertyDescription("What became of the CachePolicy, as last observed by the operator.")
+    @JsonPropertyDescription("The state of the CachePolicy, as last observed by the operator.")
     @Override
     public PolicyStatus getStatus() {
         return super.getStatus();

@@ -18,37 +18,45 @@ import lombok.Data;
         value =
                 "(has(self.caches) && self.caches.size() > 0) || (has(self.locks) && self.locks.size() > 0) || (has(self.queues) && self.queues.size() > 0)",
         message =
-                "a CachePolicy needs at least one entry in caches, locks or queues, for example caches: {products: {ttl: 1h}}")
+                "a CachePolicy requires at least one entry in caches, locks or queues, for example caches: {products: {ttl: 1h}}")
 @SchemaCustomizer(value = MapLists.class, input = "targetRefs[group,kind,name]")
 @Data
 public class CachePolicySpec {
 
-    @JsonPropertyDescription("RedisCluster that holds the data; a cache, a lock or a queue may name another.")
+    @JsonPropertyDescription(
+            "The RedisCluster that stores the data. Each cache, lock and queue can override this reference.")
     @Required
     private ClusterRef clusterRef;
 
-    @JsonPropertyDescription("Workloads in the namespace of this policy that it applies to.")
+    @JsonPropertyDescription("The workloads that the policy applies to, in the namespace of the policy.")
     @Required
     @Size(min = 1, max = 16)
     private List<TargetRef> targetRefs;
 
     @JsonPropertyDescription(
-            "Start of every Redis key of this policy, for example \"catalog:\"; no prefix of another policy on the same cluster may lie inside it. Letters, digits and . _ - / : only, ending with a colon.")
+            "Prefix of every Redis key of this policy, for example \"catalog:\". It must not overlap the prefix of "
+                    + "another policy on the same RedisCluster. It can contain only letters, digits and . _ - / : and must end "
+                    + "with a colon.")
     @Required
     @Size(min = 2, max = 64)
     @ValidationRule(
             value = "self.matches('^[A-Za-z0-9._:/-]+:$')",
             message =
-                    "keyPrefix must end with ':' and hold letters, digits and . _ - / : only; write for example \"catalog:\"",
+                    "keyPrefix must end with ':' and contain letters, digits and . _ - / : only; use for example \"catalog:\"",
             messageExpression =
-                    "'keyPrefix must end with \\':\\' and hold letters, digits and . _ - / : only (it becomes a Redis ACL pattern); write for example \"catalog:\"'")
+                    "'keyPrefix must end with \\':\\' and contain letters, digits and . _ - / : only (it becomes a Redis ACL "
+                            + "pattern); use for example \"catalog:\"'")
     @ValidationRule(
             value = "!self.startsWith('rl:') && !self.startsWith('redtier:')",
-            message = "rl: and redtier: are kept for rate limits and policy documents; write for example \"catalog:\"")
+            message =
+                    "the prefixes rl: and redtier: are reserved for rate limits and policy documents; use another prefix, "
+                            + "such as \"catalog:\"")
     private String keyPrefix;
 
     @JsonPropertyDescription(
-            "true switches the caches of the policy off, without a restart of anything: every read goes to its loader, or to the app behind a sidecar, and they start empty when it is false again. Locks, queues and changes that are written behind go on. Default: false.")
+            "Set to true to disable the caches of this policy without restarting any pod. Every read then goes to the"
+                    + " loader, or to the app behind a sidecar. The caches start empty when suspend is set to false again. "
+                    + "Locks, queues and write-behind flushes keep running. Default: false.")
     private Boolean suspend;
 
     @JsonPropertyDescription(
@@ -56,27 +64,32 @@ public class CachePolicySpec {
     @Size(max = 64)
     @ValidationRule(
             value = "self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))",
-            message = "names are at most 63 lower-case letters, digits and '-', for example products",
+            message = "cache names must be at most 63 lower-case letters, digits and '-', for example products",
             messageExpression =
-                    "'not a name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; write at most 63 lower-case letters, digits and \\'-\\', for example products'")
+                    "'invalid cache name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; use "
+                            + "at most 63 lower-case letters, digits and \\'-\\', for example products'")
     private Map<String, CacheSpec> caches;
 
-    @JsonPropertyDescription("Locks by name. A lock needs a RedisCluster with memory.policy noeviction. Default: none.")
+    @JsonPropertyDescription(
+            "Locks by name. A lock requires a RedisCluster with memory.policy noeviction. Default: none.")
     @Size(max = 64)
     @ValidationRule(
             value = "self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))",
-            message = "names are at most 63 lower-case letters, digits and '-', for example payment",
+            message = "lock names must be at most 63 lower-case letters, digits and '-', for example payment",
             messageExpression =
-                    "'not a name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; write at most 63 lower-case letters, digits and \\'-\\', for example payment'")
+                    "'invalid lock name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; use "
+                            + "at most 63 lower-case letters, digits and \\'-\\', for example payment'")
     private Map<String, LockSpec> locks;
 
     @JsonPropertyDescription(
-            "Work queues by name. A queue needs a RedisCluster with memory.policy noeviction and persistence.mode AppendOnly. Default: none.")
+            "Work queues by name. A queue requires a RedisCluster with memory.policy noeviction and persistence.mode "
+                    + "AppendOnly. Default: none.")
     @Size(max = 64)
     @ValidationRule(
             value = "self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))",
-            message = "names are at most 63 lower-case letters, digits and '-', for example mail",
+            message = "queue names must be at most 63 lower-case letters, digits and '-', for example mail",
             messageExpression =
-                    "'not a name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; write at most 63 lower-case letters, digits and \\'-\\', for example mail'")
+                    "'invalid queue name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; use "
+                            + "at most 63 lower-case letters, digits and \\'-\\', for example mail'")
     private Map<String, QueueSpec> queues;
 }

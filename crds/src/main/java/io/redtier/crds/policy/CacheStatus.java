@@ -15,19 +15,23 @@ public class CacheStatus {
     private String name;
 
     @JsonPropertyDescription(
-            "Hits in percent of all reads, in the minute before lastReported, over all live instances.")
+            "Hits as a percentage of all reads in the minute before lastReported, across all live instances.")
     private Integer hitRatePercent;
 
-    @JsonPropertyDescription("Reads in that minute, to two significant digits.")
+    @JsonPropertyDescription("Number of reads in the minute before lastReported, rounded to two significant digits.")
     private Long reads;
 
-    @JsonPropertyDescription("Loads by a miss in that minute, to two significant digits.")
+    @JsonPropertyDescription(
+            "Number of loads caused by misses in the minute before lastReported, rounded to two significant digits.")
     private Long loads;
 
-    @JsonPropertyDescription("Misses that waited for the load of another in that minute, to two significant digits.")
+    @JsonPropertyDescription(
+            "Number of misses that waited for another caller's load in the minute before lastReported, rounded to two"
+                    + " significant digits.")
     private Long stampedesAverted;
 
     @JsonPropertyDescription(
-            "When these figures were collected (RFC 3339). They are written at most once a minute, and only if they change.")
+            "Time when these metrics were collected (RFC 3339). They are updated at most once a minute, and only when"
+                    + " they change.")
     private String lastReported;
 }

@@ -14,15 +14,17 @@ import lombok.Data;
 public class CacheStorage {
 
     /** Told of {@code maxValueSize}. */
-    public static final String MAX_VALUE_SIZE = "write a size of at least 64 bytes, such as \"65536\", 64Ki or 1Mi";
+    public static final String MAX_VALUE_SIZE = "use a size of at least 64 bytes, such as \"65536\", 64Ki or 1Mi";
 
     @JsonPropertyDescription(
-            "Json: a string that holds JSON; Hash: a hash with a field for each property of the value, of which one can be read alone. Default: Json.")
+            "Json: a Redis string that contains JSON. Hash: a Redis hash with one field per property of the value, so"
+                    + " that properties can be read individually. Default: Json.")
     @Default("Json")
     private StorageFormat format;
 
     @JsonPropertyDescription(
-            "Largest value that is cached, in bytes as \"65536\", 64Ki or 1Mi; larger ones are served but not cached. Default: 1Mi.")
+            "Maximum size of a cached value in bytes, such as \"65536\", 64Ki or 1Mi. Larger values are served but "
+                    + "not cached. Default: 1Mi.")
     @Default("1Mi")
     @Size(max = 20)
     @Pattern("^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$")
@@ -33,12 +35,13 @@ public class CacheStorage {
     private String maxValueSize;
 
     @JsonPropertyDescription(
-            "Values (fields, where format is Hash) larger than this are compressed with gzip; in bytes as \"4096\", 4Ki or 1Mi. Default: none is compressed.")
+            "Values larger than this size are compressed with gzip. With format Hash, the size applies to each field."
+                    + " The size is in bytes, such as \"4096\", 4Ki or 1Mi. Default: no compression.")
     @Size(max = 20)
     @Pattern("^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$")
     @ValidationRule(
             value =
                     "self.matches('^[0-9]+([.][0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?$') && quantity(self).isGreaterThan(quantity('0'))",
-            message = "write a size in bytes greater than zero, such as \"65536\", 64Ki or 1Mi")
+            message = "use a size in bytes greater than zero, such as \"65536\", 64Ki or 1Mi")
     private String compressAbove;
 }

@@ -10,13 +10,12 @@ import lombok.Data;
 @Data
 public class EmptiedStatus {
 
-    @JsonPropertyDescription("Value of the annotation redtier.io/empty that this was done for.")
+    @JsonPropertyDescription("The value of the annotation redtier.io/empty that requested the purge.")
     private String request;
 
-    @JsonPropertyDescription(
-            "When it was done. No instance serves what was cached before for more than a second longer.")
+    @JsonPropertyDescription("Time of the purge. Instances stop serving the purged values within one second.")
     private String time;
 
-    @JsonPropertyDescription("Names of the caches that were emptied.")
+    @JsonPropertyDescription("Names of the purged caches.")
     private List<String> caches;
 }

@@ -14,15 +14,16 @@ import lombok.Data;
 public class HeaderMatch {
 
     /** Told of {@code value}. */
-    public static final String VALUE = "no header has blanks at its ends; write the value without them";
+    public static final String VALUE =
+            "a header value cannot start or end with whitespace; remove the leading and trailing spaces";
 
-    @JsonPropertyDescription("Name of the header, for example X-Plan; capitals do not matter.")
+    @JsonPropertyDescription("Name of the header, for example X-Plan. Case-insensitive.")
     @Required
     @Pattern("^[A-Za-z0-9!#$%&*+.^_|~-]+$")
     @Size(min = 1, max = 64)
     private String name;
 
-    @JsonPropertyDescription("The whole value, for example free. Default: any.")
+    @JsonPropertyDescription("The exact value to match, for example free. Default: any value.")
     @Size(min = 1, max = 256)
     @ValidationRule(value = "self == self.trim()", message = HeaderMatch.VALUE)
     private String value;

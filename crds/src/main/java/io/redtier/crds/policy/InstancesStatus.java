@@ -9,12 +9,12 @@ import lombok.Data;
 @Data
 public class InstancesStatus {
 
-    @JsonPropertyDescription("Live instances that run the published revision.")
+    @JsonPropertyDescription("Number of live instances that have loaded the published revision.")
     private Integer loaded;
 
-    @JsonPropertyDescription("Live instances: those that reported in the last 30 s.")
+    @JsonPropertyDescription("Number of live instances, that is, instances that reported in the last 30 s.")
     private Integer total;
 
-    @JsonPropertyDescription("loaded/total, as kubectl get shows it.")
+    @JsonPropertyDescription("The text loaded/total, as shown by kubectl get.")
     private String summary;
 }

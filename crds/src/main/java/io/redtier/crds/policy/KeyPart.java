@@ -11,16 +11,18 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!(self.from in ['Header', 'Query', 'Constant']) || has(self.name)",
-        message = "from: Header, Query and Constant need a name",
+        message = "from: Header, Query and Constant require a name",
         messageExpression =
-                "'from: ' + self.from + ' needs a name: ' + {'Header': 'that of the header, for example X-User-Id', 'Query': 'that of the query parameter, for example user', 'Constant': 'the text to count under, for example all'}[self.from]",
+                "'from: ' + self.from + ' requires a name: ' + {'Header': 'the header name, for example X-User-Id', "
+                        + "'Query': 'the query parameter name, for example user', 'Constant': 'the name of the shared counter, for "
+                        + "example all'}[self.from]",
         fieldPath = ".name",
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "self.from in ['Header', 'Query', 'Constant'] || !has(self.name)",
-        message = "name belongs to from: Header, Query and Constant only",
+        message = "name applies only to from: Header, Query and Constant",
         messageExpression =
-                "'from: ' + self.from + ' takes no name; remove it, or write from: Header, Query or Constant'",
+                "'from: ' + self.from + ' takes no name; remove name, or set from: Header, Query or Constant'",
         fieldPath = ".name")
 @ValidationRule(
         value = "self.from != 'Header' || !has(self.name) || self.name.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$')",
@@ -35,19 +37,22 @@ public class KeyPart {
 
     /** Told of {@code name} with {@code from: Header}. */
     public static final String HEADER =
-            "no request has a header of this name; write it without colon, blanks and value, such as X-User-Id";
+            "invalid header name; use only the name, without a colon, spaces or a value, such as X-User-Id";
 
     /** Told of {@code name} with {@code from: Query}. */
     public static final String QUERY =
-            "no request has a parameter of this name; write it without ?, &, =, blanks and value, such as user";
+            "invalid query parameter name; use only the name, without ?, &, =, spaces or a value, such as user";
 
     @JsonPropertyDescription(
-            "ClientIp (of IPv6 its /64 network), Header, Query, PathTemplate (the pattern of when.paths that the request matches), Principal (the authenticated user; the sidecar knows none and counts everybody together) or Constant (one counter for all).")
+            "Source of this part of the key: ClientIp (for IPv6, the /64 network), Header, Query, PathTemplate (the "
+                    + "pattern in when.paths that the request matches), Principal (the authenticated user; the sidecar does not"
+                    + " know users and counts all requests together) or Constant (one counter for all requests).")
     @Required
     private KeySource from;
 
     @JsonPropertyDescription(
-            "Name of the header or query parameter; with Constant the text to count under. Needed with Header, Query and Constant only.")
+            "Name of the header or query parameter, or with Constant the name of the shared counter. Required for "
+                    + "Header, Query and Constant, and not allowed otherwise.")
     @Size(min = 1, max = 128)
     private String name;
 }

@@ -11,7 +11,11 @@ import lombok.Data;
 public class LimitDefaults {
 
     @JsonPropertyDescription(
-            "Allow: requests pass while Redis cannot be reached; Deny: they are rejected; LocalShare: each instance grants its part of the limit, divided by the instances it knows to be alive (an instance that starts during the outage knows of none but itself), as an even stream with bursts of up to that part, so up to twice the part in one window. Default: Allow.")
+            "How limits behave while Redis is unreachable. Allow: requests are allowed (fail open). Deny: requests "
+                    + "are rejected (fail closed). LocalShare: each instance enforces its share of the limit, which is the "
+                    + "limit divided by the number of live instances that it knows. An instance that starts during the outage "
+                    + "knows only itself. The share is granted at a steady rate with bursts of up to one share, so up to twice "
+                    + "the share can pass in one window. Default: Allow.")
     @Default("Allow")
     private LimitFailureMode onRedisFailure;
 }

@@ -12,14 +12,16 @@ import lombok.Data;
 @Data
 public class LimitResponse {
 
-    @JsonPropertyDescription("HTTP status of a rejected request. Default: 429.")
+    @JsonPropertyDescription("HTTP status code for a rejected request. Default: 429.")
     @Min(400)
     @Max(599)
     @Default("429")
     private Integer status;
 
     @JsonPropertyDescription(
-            "Draft: RateLimit and RateLimit-Policy headers (draft-ietf-httpapi-ratelimit-headers-11) besides Retry-After; Legacy: X-RateLimit-Limit, -Remaining and -Reset; None: Retry-After only. Default: Draft.")
+            "Draft: the RateLimit and RateLimit-Policy headers (draft-ietf-httpapi-ratelimit-headers-11) in addition "
+                    + "to Retry-After. Legacy: X-RateLimit-Limit, X-RateLimit-Remaining and X-RateLimit-Reset. None: only "
+                    + "Retry-After. Default: Draft.")
     @Default("Draft")
     private ResponseHeaders headers;
 }

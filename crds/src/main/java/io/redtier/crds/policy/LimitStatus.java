@@ -16,20 +16,25 @@ public class LimitStatus {
     private String name;
 
     @JsonPropertyDescription(
-            "Requests allowed in the minute before lastReported, over all live instances, to two significant digits.")
+            "Number of requests allowed in the minute before lastReported, across all live instances, rounded to two "
+                    + "significant digits.")
     private Long allowed;
 
-    @JsonPropertyDescription("Requests rejected in that minute, to two significant digits.")
+    @JsonPropertyDescription(
+            "Number of requests rejected in the minute before lastReported, rounded to two significant digits.")
     private Long rejected;
 
-    @JsonPropertyDescription("Requests that mode Shadow let pass in that minute, to two significant digits.")
+    @JsonPropertyDescription(
+            "Number of requests over the limit that Shadow mode allowed in the minute before lastReported, rounded to"
+                    + " two significant digits.")
     private Long shadowRejected;
 
     @JsonPropertyDescription(
-            "The up to five subjects that were rejected most in that minute; not with reportTopKeys: false.")
+            "Up to five keys with the most rejections in the minute before lastReported. Omitted with reportTopKeys: false.")
     private List<TopKey> topKeys;
 
     @JsonPropertyDescription(
-            "When these figures were collected (RFC 3339). They are written at most once a minute, and only if they change.")
+            "Time when these metrics were collected (RFC 3339). They are updated at most once a minute, and only when"
+                    + " they change.")
     private String lastReported;
 }

@@ -17,37 +17,41 @@ import lombok.Data;
 @Data
 public class LockSpec {
 
-    @JsonPropertyDescription("RedisCluster of this lock. Default: the policy's clusterRef.")
+    @JsonPropertyDescription("The RedisCluster that stores this lock. Default: the policy's clusterRef.")
     private ClusterRef clusterRef;
 
     @JsonPropertyDescription(
-            "Time after which the lock is free again when its owner died without releasing it; at least 100ms. Default: 10s.")
+            "Time after which the lock expires if its owner fails without releasing it. At least 100ms. Default: 10s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('100ms')",
-            message = "write a duration of at least 100ms, such as 500ms, 10s or 1m")
+            message = "use a duration of at least 100ms, such as 500ms, 10s or 1m")
     @Default("10s")
     private String lease;
 
-    @JsonPropertyDescription("Longest time that a caller waits for the lock; 0s: not at all. Default: 0s.")
+    @JsonPropertyDescription(
+            "Maximum time that a caller waits for the lock. With 0s, the caller does not wait. Default: 0s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.VALID, message = Durations.VALID_MESSAGE)
     @Default("0s")
     private String maxWait;
 
-    @JsonPropertyDescription("Whether the lease is renewed while the owner lives. Default: true.")
+    @JsonPropertyDescription("Whether the lease is renewed automatically while the owner is running. Default: true.")
     @Default("true")
     private Boolean renew;
 
     @JsonPropertyDescription(
-            "Whether each owner gets a number larger than that of every owner before, for stores that can refuse late writers. Default: false.")
+            "Whether each owner gets a fencing token: a number greater than that of every previous owner. A data "
+                    + "store can use the token to reject writes from a previous owner. Default: false.")
     @Default("false")
     private Boolean fencing;
 
     @JsonPropertyDescription(
-            "Number of replicas that must have the lock before its owner has it, at most those of the RedisCluster; the more, the less likely is a second owner after a crash of the primary, and without that many replicas nobody gets the lock. Default: 0.")
+            "Number of replicas that must acknowledge the lock before it is granted, at most the number of replicas "
+                    + "of the RedisCluster. A higher number makes a second owner after a primary crash less likely. While fewer"
+                    + " replicas are available, the lock cannot be acquired. Default: 0.")
     @Min(0)
     @Max(15)
     @Default("0")

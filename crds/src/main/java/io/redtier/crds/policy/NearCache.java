@@ -16,18 +16,19 @@ import lombok.Data;
 @Data
 public class NearCache {
 
-    @JsonPropertyDescription("Whether there is one; nearCache: {} is enough. Default: true.")
+    @JsonPropertyDescription("Whether the near cache is enabled. nearCache: {} is enough to enable it. Default: true.")
     @Default("true")
     private Boolean enabled;
 
-    @JsonPropertyDescription("How many values each process keeps. Default: 10000.")
+    @JsonPropertyDescription("Maximum number of values that each process keeps. Default: 10000.")
     @Min(1)
     @Max(10000000)
     @Default("10000")
     private Integer maxEntries;
 
     @JsonPropertyDescription(
-            "Longest time for which a process serves a value without asking Redis. A change is told to every process at once; this bounds what a lost message can do. Default: 30s.")
+            "Maximum time that a process serves a value without reading from Redis. Changes are sent to every process"
+                    + " immediately; this TTL limits staleness if such a message is lost. Default: 30s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.POSITIVE, message = Durations.POSITIVE_MESSAGE)

@@ -17,34 +17,40 @@ import lombok.Data;
 @Data
 public class PolicyStatus {
 
-    @JsonPropertyDescription("metadata.generation that this status describes.")
+    @JsonPropertyDescription("The metadata.generation that this status describes.")
     private Long observedGeneration;
 
     @JsonPropertyDescription(
-            "Revision of the first policy document that holds this policy as it is now (of the first workload by name, where it selects several).")
+            "Revision of the first policy document that contains the current version of this policy. If the policy "
+                    + "selects several workloads, this is the revision for the first workload by name.")
     private String revision;
 
     @JsonPropertyDescription("The published policy document of each workload that this policy selects.")
     private List<PublishedDocument> documents;
 
-    @JsonPropertyDescription("How many instances run the published revision.")
+    @JsonPropertyDescription("How many instances have loaded the published revision.")
     private InstancesStatus instances;
 
-    @JsonPropertyDescription("What the caches did lately, those that were used.")
+    @JsonPropertyDescription("Recent metrics of the caches that were used.")
     private List<CacheStatus> caches;
 
-    @JsonPropertyDescription("What the limits decided lately, those that were used.")
+    @JsonPropertyDescription("Recent metrics of the limits that were used.")
     private List<LimitStatus> limits;
 
-    @JsonPropertyDescription(
-            "Which caches were emptied last because the annotation redtier.io/empty of a CachePolicy asked for it.")
+    @JsonPropertyDescription("The last cache purge requested with the annotation redtier.io/empty on a CachePolicy.")
     private EmptiedStatus emptied;
 
     @JsonPropertyDescription(
-            "Conditions: Accepted, Enforced; NotIntercepted while requests reach a workload past the sidecar that its pods ask for; ResponsesNotCached if sidecars do not cache answers to requests with cookies, and the policy does not say whether they should; ValuesNotCached while applications report values or keys that they cannot cache; Suspended while spec.suspend is true; CachesNotEmptied while what the annotation redtier.io/empty asks for can't be done.")
+            "Conditions: Accepted and Enforced. Also present while they apply: NotIntercepted (requests bypass the "
+                    + "sidecar that the workload's pods request), ResponsesNotCached (sidecars do not cache responses to "
+                    + "requests with cookies, and the policy does not specify whether they should), ValuesNotCached "
+                    + "(applications report values or keys that they cannot cache), Suspended (spec.suspend is true) and "
+                    + "CachesNotEmptied (the purge requested with the annotation redtier.io/empty cannot be performed). "
+                    + "The API reference lists all conditions and their reasons.")
     private List<Condition> conditions;
 
     @JsonPropertyDescription(
-            "The whole messages of those conditions that have a short one. They stay as long as the condition says the same.")
+            "The full messages of conditions whose message was truncated. An entry is kept as long as its condition "
+                    + "is unchanged.")
     private List<ConditionDetail> details;
 }

@@ -18,19 +18,21 @@ public class PublishedDocument {
     @Required
     private String name;
 
-    @JsonPropertyDescription("ConfigMap with the policy document (key policies.json).")
+    @JsonPropertyDescription("Name of the ConfigMap that contains the policy document (key policies.json).")
     private String configMap;
 
-    @JsonPropertyDescription("Secret with what the workload needs to connect.")
+    @JsonPropertyDescription("Name of the Secret with the connection details for the workload.")
     private String bindingSecret;
 
     @JsonPropertyDescription(
-            "First 12 hex digits of the hash of the first document that holds this policy as it is now; later ones differ in other policies.")
+            "First 12 hex digits of the hash of the first document that contains the current version of this policy. "
+                    + "Later documents differ only in other policies.")
     private String revision;
 
-    @JsonPropertyDescription("Number of that document; each one has the next.")
+    @JsonPropertyDescription(
+            "Sequence number of the document identified by revision. It increases by one with each document.")
     private Long generation;
 
-    @JsonPropertyDescription("When this policy came into force as it is now, for this workload.")
+    @JsonPropertyDescription("Time when the current version of this policy took effect for this workload.")
     private String since;
 }

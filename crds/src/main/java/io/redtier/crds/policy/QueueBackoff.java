@@ -18,25 +18,27 @@ import lombok.Data;
                 "!has(self.initial) || !has(self.max) || !self.initial.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.max.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.initial) <= duration(self.max)",
         message = "initial must be at most max",
         messageExpression =
-                "'initial ' + self.initial + ' is longer than max ' + self.max + ': write a max of at least ' + self.initial",
+                "'initial ' + self.initial + ' is longer than max ' + self.max + '; set max to at least ' + self.initial",
         fieldPath = ".max")
 @Data
 public class QueueBackoff {
 
-    @JsonPropertyDescription("Wait after the first failure; half to all of it, at random. Default: 2s.")
+    @JsonPropertyDescription(
+            "Delay after the first failure. The actual delay is random, between half of this value and the full "
+                    + "value. Default: 2s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.POSITIVE, message = Durations.POSITIVE_MESSAGE)
     @Default("2s")
     private String initial;
 
-    @JsonPropertyDescription("Number by which the wait is multiplied with each further failure. Default: 2.")
+    @JsonPropertyDescription("Factor by which the delay is multiplied after each further failure. Default: 2.")
     @Min(1)
     @Max(10)
     @Default("2")
     private Integer factor;
 
-    @JsonPropertyDescription("Longest wait; at least initial. Default: 1m.")
+    @JsonPropertyDescription("Maximum delay. Must be at least initial. Default: 1m.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.POSITIVE, message = Durations.POSITIVE_MESSAGE)

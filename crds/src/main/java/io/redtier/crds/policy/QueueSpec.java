@@ -17,38 +17,40 @@ import lombok.Data;
 @Data
 public class QueueSpec {
 
-    @JsonPropertyDescription("RedisCluster of this queue. Default: the policy's clusterRef.")
+    @JsonPropertyDescription("The RedisCluster that stores this queue. Default: the policy's clusterRef.")
     private ClusterRef clusterRef;
 
-    @JsonPropertyDescription("Number of jobs that each process with workers does at once. Default: 5.")
+    @JsonPropertyDescription("Number of jobs that each worker process runs concurrently. Default: 5.")
     @Min(1)
     @Max(1000)
     @Default("5")
     private Integer workers;
 
     @JsonPropertyDescription(
-            "Number of attempts after which a job that fails is a dead letter, kept with its error. Default: 3.")
+            "Number of attempts after which a failing job becomes a dead letter and is kept with its error. Default: 3.")
     @Min(1)
     @Max(100)
     @Default("3")
     private Integer maxAttempts;
 
-    @JsonPropertyDescription("How long a job that failed waits for its next attempt.")
+    @JsonPropertyDescription("The delay before a failed job is retried.")
     @Default("{}")
     private QueueBackoff backoff;
 
     @JsonPropertyDescription(
-            "Time after which a job is given to another worker when its own gave no sign of life; a job that takes longer must report progress meanwhile. At least 1s. Default: 30s.")
+            "Time without a heartbeat from a worker after which its job is given to another worker. A job that takes "
+                    + "longer must report progress. At least 1s. Default: 30s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1s')",
-            message = "write a duration of at least 1s, such as 30s or 5m")
+            message = "use a duration of at least 1s, such as 30s or 5m")
     @Default("30s")
     private String visibilityTimeout;
 
     @JsonPropertyDescription(
-            "Time for which a job that is done is remembered, and a job with its id is not added again; 0s: not at all. Default: 1h.")
+            "How long a completed job is remembered. During this time, a job with the same ID is not added again. "
+                    + "With 0s, completed jobs are not remembered. Default: 1h.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.VALID, message = Durations.VALID_MESSAGE)

@@ -15,20 +15,22 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "self.limit > 0 || (!has(self.burst) && !has(self.queueSize))",
-        message = "limit 0 lets nothing pass; remove burst and queueSize, or write limit: 1 or more",
+        message = "limit 0 rejects all requests; remove burst and queueSize, or set limit: 1 or more",
         fieldPath = ".limit")
 @Data
 public class Rate {
 
     @JsonPropertyDescription(
-            "Number of requests (sum of their costs) allowed in window. 0: none, ever, which closes what when names.")
+            "Number of requests (the sum of their costs) allowed per window. With 0, all requests that match when are"
+                    + " always rejected.")
     @Required
     @Min(0)
     @Max(1000000000)
     private Integer limit;
 
     @JsonPropertyDescription(
-            "Time in which limit counts. TokenBucket refills limit tokens in it, LeakyBucket drains limit requests.")
+            "The time window of limit. In each window, TokenBucket refills limit tokens and LeakyBucket drains limit "
+                    + "requests.")
     @Required
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
@@ -36,13 +38,15 @@ public class Rate {
     private String window;
 
     @JsonPropertyDescription(
-            "TokenBucket only: size of the bucket, that is how many requests may come at once. Default: limit.")
+            "Size of the bucket, that is, the number of requests allowed in a burst. Applies only to TokenBucket. "
+                    + "Default: the value of limit.")
     @Min(1)
     @Max(1000000000)
     private Integer burst;
 
     @JsonPropertyDescription(
-            "LeakyBucket only: how many requests may wait for their turn, which comes every window/limit. Default: none waits, and the bucket holds limit requests that pass at once.")
+            "Number of requests that can wait in the queue. One request leaves the queue every window/limit. Applies "
+                    + "only to LeakyBucket. Default: no queue; the bucket holds limit requests, which pass immediately.")
     @Min(1)
     @Max(1000000)
     private Integer queueSize;

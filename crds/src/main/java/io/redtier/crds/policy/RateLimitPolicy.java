@@ -30,13 +30,13 @@ public class RateLimitPolicy extends CustomResource<RateLimitPolicySpec, PolicyS
     private static final long serialVersionUID = 1;
 
     @Required
-    @JsonPropertyDescription("What the RateLimitPolicy should do.")
+    @JsonPropertyDescription("The desired state of the RateLimitPolicy.")
     @Override
     public RateLimitPolicySpec getSpec() {
         return super.getSpec();
     }
 
-    @JsonPropertyDescription("What became of the RateLimitPolicy, as last observed by the operator.")
+    @JsonPropertyDescription("The state of the RateLimitPolicy, as last observed by the operator.")
     @Override
     public PolicyStatus getStatus() {
         return super.getStatus();

@@ -19,30 +19,33 @@ import lombok.Data;
 @Data
 public class RateLimitPolicySpec {
 
-    @JsonPropertyDescription("RedisCluster that holds the counters.")
+    @JsonPropertyDescription("The RedisCluster that stores the counters.")
     @Required
     private ClusterRef clusterRef;
 
-    @JsonPropertyDescription("Workloads in the namespace of this policy that it applies to.")
+    @JsonPropertyDescription("The workloads that the policy applies to, in the namespace of the policy.")
     @Required
     @Size(min = 1, max = 16)
     private List<TargetRef> targetRefs;
 
-    @JsonPropertyDescription("What holds for all limits.")
+    @JsonPropertyDescription("Settings that apply to all limits.")
     @Default("{}")
     private LimitDefaults defaults;
 
     @JsonPropertyDescription(
-            "Enforce: over the limit is rejected; Shadow: it is counted and reported, never rejected. Default: Enforce.")
+            "Enforce: requests over the limit are rejected. Shadow: requests over the limit are counted and reported,"
+                    + " but never rejected. Default: Enforce.")
     @Default("Enforce")
     private EnforcementMode mode;
 
     @JsonPropertyDescription(
-            "true switches the policy off, without a restart of anything: its limits let all requests through, and count on as in mode Shadow. Default: false.")
+            "Set to true to disable the policy without restarting any pod. Its limits then allow all requests and "
+                    + "keep counting, as in Shadow mode. Default: false.")
     private Boolean suspend;
 
     @JsonPropertyDescription(
-            "Whether status.limits names the subjects that were rejected most. Write false where keys are personal data or secrets, such as addresses of clients or API keys, that readers of this policy must not see. Default: true.")
+            "Whether status.limits lists the keys with the most rejections. Set to false if keys are personal data or"
+                    + " secrets that readers of this policy must not see, such as client addresses or API keys. Default: true.")
     @Default("true")
     private Boolean reportTopKeys;
 
@@ -51,8 +54,9 @@ public class RateLimitPolicySpec {
     @Size(min = 1, max = 64)
     @ValidationRule(
             value = "self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))",
-            message = "names are at most 63 lower-case letters, digits and '-', for example per-user",
+            message = "limit names must be at most 63 lower-case letters, digits and '-', for example per-user",
             messageExpression =
-                    "'not a name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; write at most 63 lower-case letters, digits and \\'-\\', for example per-user'")
+                    "'invalid limit name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; use "
+                            + "at most 63 lower-case letters, digits and \\'-\\', for example per-user'")
     private Map<String, LimitSpec> limits;
 }

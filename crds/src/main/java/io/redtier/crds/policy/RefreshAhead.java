@@ -15,7 +15,8 @@ import lombok.Data;
 public class RefreshAhead {
 
     @JsonPropertyDescription(
-            "A value that is read with this much of its ttl left, or less, is loaded again in the background while it is still served; at most half of ttl, for example 5m.")
+            "If a value is read when its remaining TTL is at most this threshold, the value is served and reloaded in"
+                    + " the background. At most half of ttl, for example 5m.")
     @Required
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)

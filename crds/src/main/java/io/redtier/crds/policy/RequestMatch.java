@@ -13,13 +13,14 @@ import lombok.Data;
 public class RequestMatch {
 
     @JsonPropertyDescription(
-            "Path patterns; * is one segment, ** any number, for example \"/api/**\". Default: every path.")
+            "Path patterns, for example \"/api/**\". * matches one segment, and ** matches any number of segments. "
+                    + "Default: every path.")
     @Size(min = 1, max = 32)
     @ValidationRule(
             value = "self.all(p, p.startsWith('/'))",
-            message = "write paths from the root, for example \"/api/**\"",
+            message = "paths must start with /, for example \"/api/**\"",
             messageExpression =
-                    "self.filter(p, !p.startsWith('/'))[0] + ' is not a path from the root; write for example /api/**'")
+                    "self.filter(p, !p.startsWith('/'))[0] + ' does not start with /; use an absolute path, such as /api/**'")
     private List<@Size(max = 256) String> paths;
 
     @JsonPropertyDescription("HTTP methods. Default: every method.")
@@ -27,17 +28,19 @@ public class RequestMatch {
     private List<HttpMethod> methods;
 
     @JsonPropertyDescription(
-            "Headers that the request must have, each of them. Who leaves one out is not counted. Default: any.")
+            "Headers that the request must have. A request that lacks any of them is not counted. Default: any headers.")
     @Size(min = 1, max = 8)
     private List<HeaderMatch> headers;
 
     @JsonPropertyDescription(
-            "Networks of which one must hold the client's address, for example [\"10.0.0.0/8\", \"fd00::/8\"]. Default: any client.")
+            "Networks in CIDR notation, for example [\"10.0.0.0/8\", \"fd00::/8\"]. The limit applies only to clients"
+                    + " in one of these networks. Default: any client.")
     @Size(min = 1, max = 64)
     private List<@Size(max = 64) String> clientCidrs;
 
     @JsonPropertyDescription(
-            "Networks of which none may hold the client's address. With rate.limit 0 only these networks get through. Default: none.")
+            "Networks in CIDR notation whose clients are exempt from the limit. With rate.limit 0, only clients in "
+                    + "these networks are allowed. Default: none.")
     @Size(min = 1, max = 64)
     private List<@Size(max = 64) String> notClientCidrs;
 }

@@ -17,21 +17,24 @@ import lombok.Data;
                 "!has(self.lease) || !has(self.maxWait) || !self.lease.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.maxWait.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.maxWait) <= duration(self.lease)",
         message = "maxWait must be at most lease",
         messageExpression =
-                "'maxWait ' + self.maxWait + ' is longer than lease ' + self.lease + '; nobody needs to wait longer than the lock can be held: write at most ' + self.lease",
+                "'maxWait ' + self.maxWait + ' is longer than lease ' + self.lease + '; the lock is never held that long,"
+                        + " so set maxWait to at most ' + self.lease",
         fieldPath = ".maxWait")
 @ValidationRule(
         value = "!has(self.beta) || self.mode == 'Probabilistic'",
-        message = "beta is only for mode Probabilistic; leave it out, or write mode: Probabilistic",
+        message = "beta applies only to mode Probabilistic; remove beta, or set mode: Probabilistic",
         fieldPath = ".beta")
 @Data
 public class StampedeProtection {
 
     @JsonPropertyDescription(
-            "Lock: one caller loads, the others wait and read again; Probabilistic: values are loaded again before they expire, at random times that come the earlier the longer a load takes, and every caller that misses loads; None: every caller that misses loads. Default: Lock.")
+            "Lock: one caller loads the value while the others wait and then read again. Probabilistic: values are "
+                    + "reloaded at a random time before they expire, earlier if loads are slow; on a miss, every caller loads "
+                    + "the value. None: on a miss, every caller loads the value. Default: Lock.")
     @Default("Lock")
     private StampedeProtectionMode mode;
 
-    @JsonPropertyDescription("Time after which the lock of a loader that died is free again. Default: 10s.")
+    @JsonPropertyDescription("Time after which the lock of a failed loader expires. Default: 10s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.AT_LEAST_100MS, message = Durations.AT_LEAST_100MS_MESSAGE)
@@ -39,7 +42,8 @@ public class StampedeProtection {
     private String lease;
 
     @JsonPropertyDescription(
-            "Longest time that a caller waits for the loader before it loads itself; at most lease. Default: 2s.")
+            "Maximum time that a caller waits for another caller's load before it loads the value itself. Must be at "
+                    + "most lease. Default: 2s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.VALID, message = Durations.VALID_MESSAGE)
@@ -47,8 +51,9 @@ public class StampedeProtection {
     private String maxWait;
 
     @JsonPropertyDescription(
-            "Probabilistic only: how eagerly values are loaded before they expire; with 1 about as long before as a load takes, with 2 twice as long. Above 0, at most 100. Default: 1.")
+            "How early values are reloaded before they expire: with 1, about one load duration earlier; with 2, twice"
+                    + " that. Greater than 0 and at most 100. Applies only to Probabilistic. Default: 1.")
     @Max(100)
-    @ValidationRule(value = "self > 0.0", message = "write a number above 0, such as 1 or 0.5")
+    @ValidationRule(value = "self > 0.0", message = "use a number above 0, such as 1 or 0.5")
     private Double beta;
 }

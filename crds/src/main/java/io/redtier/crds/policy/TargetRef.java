@@ -16,40 +16,47 @@ import lombok.Data;
 @ValidationRule(
         value = "self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet', 'DaemonSet']",
         message =
-                "of group apps a Deployment, StatefulSet or DaemonSet can be selected; another kind needs its own group and a selector of its pods",
+                "in group apps, only a Deployment, StatefulSet or DaemonSet can be selected; for another kind, set its "
+                        + "group and a pod selector",
         messageExpression =
-                "'no policy can select a ' + self.kind + ' of group apps; write kind: Deployment, StatefulSet or DaemonSet, or the group of the kind and a selector of its pods'",
+                "'a policy cannot select a ' + self.kind + ' of group apps; set kind: Deployment, StatefulSet or "
+                        + "DaemonSet, or set the group of that kind and a pod selector'",
         fieldPath = ".kind")
 @ValidationRule(
         value = "self.group == 'apps' || has(self.selector)",
-        message = "pods of a kind outside the group apps are found by their labels; write a selector",
+        message = "a kind outside the group apps requires a pod selector; set selector",
         messageExpression =
-                "'the pods of a ' + self.kind + ' of this group are found by labels; write selector: {matchLabels: {app: ' + self.name + '}}' + (self.kind in ['Deployment', 'StatefulSet', 'DaemonSet'] ? ', or leave out the group' : '')",
+                "'a ' + self.kind + ' outside the group apps requires a pod selector; set selector: {matchLabels: {app: '"
+                        + " + self.name + '}}' + (self.kind in ['Deployment', 'StatefulSet', 'DaemonSet'] ? ', or remove the group'"
+                        + " : '')",
         fieldPath = ".selector",
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "self.group != 'apps' || !has(self.selector)",
-        message = "selector belongs to kinds outside the group apps; remove it, or write the group of the kind",
+        message =
+                "selector applies only to kinds outside the group apps; remove selector, or set the group of the kind",
         messageExpression =
-                "'a ' + self.kind + ' of group apps is found by its name; remove the selector, or write the group of the kind'",
+                "'a ' + self.kind + ' of group apps is selected by name; remove the selector, or set the group of the kind'",
         fieldPath = ".selector")
 @ValidationRule(
         value =
                 "!has(self.selector) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)",
-        message = "an empty selector would mean every pod; write matchLabels with the labels of the workload's pods",
+        message = "an empty selector would match every pod; set matchLabels to the labels of the workload's pods",
         fieldPath = ".selector")
 @Data
 public class TargetRef {
 
     @JsonPropertyDescription(
-            "API group of the workload. Default: apps. Any other group needs a selector, for example argoproj.io for a Rollout.")
+            "API group of the workload, for example argoproj.io for a Rollout. Any group other than apps requires a "
+                    + "selector. Default: apps.")
     @Default("apps")
     @Size(max = 63)
     @ValidationRule(value = Names.ALONE, message = Names.GROUP_MESSAGE)
     private String group;
 
     @JsonPropertyDescription(
-            "Kind of the workload: Deployment, StatefulSet or DaemonSet; with another group any kind that has pods, for example Rollout.")
+            "Kind of the workload: Deployment, StatefulSet or DaemonSet. With another group, any kind that has pods, "
+                    + "for example Rollout.")
     @Required
     @Size(max = 63)
     @Pattern("^[A-Z][A-Za-z0-9]*$")
@@ -62,6 +69,7 @@ public class TargetRef {
     private String name;
 
     @JsonPropertyDescription(
-            "Labels of the workload's pods, as in its own spec.selector; for kinds outside the group apps only. The policy takes effect when there is such a pod.")
+            "Label selector for the workload's pods, as in the workload's spec.selector. Only for kinds outside the "
+                    + "group apps. The policy takes effect when a matching pod exists.")
     private LabelSelector selector;
 }

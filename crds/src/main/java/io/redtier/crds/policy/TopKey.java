@@ -10,11 +10,12 @@ import lombok.Data;
 @Data
 public class TopKey {
 
-    @JsonPropertyDescription("The subject as the limit's key makes it, for example the address of a client.")
+    @JsonPropertyDescription("The rate limit key, for example a client address.")
     @Required
     private String key;
 
     @JsonPropertyDescription(
-            "How often it was rejected, or would have been in mode Shadow, at least, to two significant digits.")
+            "Minimum number of requests with this key that were rejected, or would have been rejected in Shadow mode,"
+                    + " rounded to two significant digits.")
     private Long rejected;
 }

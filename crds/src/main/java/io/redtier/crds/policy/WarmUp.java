@@ -12,11 +12,11 @@ import lombok.Data;
 @Data
 public class WarmUp {
 
-    @JsonPropertyDescription("Whether there are any; warmUp: {} is enough. Default: true.")
+    @JsonPropertyDescription("Whether warm-up is enabled. warmUp: {} is enough to enable it. Default: true.")
     @Default("true")
     private Boolean enabled;
 
-    @JsonPropertyDescription("How many values; the application says which. Default: 100.")
+    @JsonPropertyDescription("Maximum number of values to preload. The application provides the keys. Default: 100.")
     @Min(1)
     @Max(100000)
     @Default("100")

@@ -16,7 +16,8 @@ import lombok.Data;
 @Data
 public class WriteBehind {
 
-    @JsonPropertyDescription("Time for which a change waits at most, while the origin keeps up. Default: 5s.")
+    @JsonPropertyDescription(
+            "Maximum time that a change waits before it is flushed, as long as the source keeps up. Default: 5s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.POSITIVE, message = Durations.POSITIVE_MESSAGE)
@@ -24,21 +25,24 @@ public class WriteBehind {
     private String flushInterval;
 
     @JsonPropertyDescription(
-            "Number of changes that are written at once, and that are written sooner than flushInterval when so many of one partition wait. Default: 100.")
+            "Number of changes written per batch. A partition is flushed before flushInterval when this many of its "
+                    + "changes are pending. Default: 100.")
     @Min(1)
     @Max(10_000)
     @Default("100")
     private Integer batchSize;
 
     @JsonPropertyDescription(
-            "Number of waiting changes from which on further ones are refused; an eighth of it counts for each of the eight partitions of the keys. Default: 100000.")
+            "Number of pending changes at which further changes are rejected. Keys are divided into eight partitions,"
+                    + " and each partition can hold an eighth of this number. Default: 100000.")
     @Min(1)
     @Max(10_000_000)
     @Default("100000")
     private Integer maxPending;
 
     @JsonPropertyDescription(
-            "Number of attempts after which a change that fails while others can be written is a dead letter, kept with its error. Default: 5.")
+            "Number of attempts after which a change becomes a dead letter and is kept with its error. Only attempts "
+                    + "that fail while other changes succeed are counted. Default: 5.")
     @Min(1)
     @Max(100)
     @Default("5")

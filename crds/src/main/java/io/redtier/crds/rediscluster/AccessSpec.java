@@ -11,7 +11,8 @@ import lombok.Data;
 public class AccessSpec {
 
     @JsonPropertyDescription(
-            "Namespaces whose CachePolicies and RateLimitPolicies may name this resource. Default: only its own.")
+            "Namespaces whose CachePolicies and RateLimitPolicies can reference this resource. Default: only the "
+                    + "namespace of this resource.")
     @Default("{}")
     private AllowedNamespaces allowedNamespaces;
 }

@@ -10,21 +10,22 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.from) || (self.from == 'Selector') == has(self.selector)",
-        message = "selector is needed with from: Selector and has no effect otherwise; write both or neither",
+        message = "selector is required with from: Selector and has no effect otherwise; set both or neither",
         fieldPath = ".selector")
 @Data
 public class AllowedNamespaces {
 
     /** Told of {@code selector}. */
     public static final String EMPTY_SELECTOR =
-            "an empty selector means every namespace; write matchLabels, or from: All without a selector";
+            "an empty selector matches every namespace; set matchLabels, or use from: All without a selector";
 
     @JsonPropertyDescription(
-            "Same: only its own namespace; All: every namespace; Selector: namespaces whose labels match selector. Default: Same.")
+            "Same: only the namespace of this resource. All: every namespace. Selector: namespaces whose labels match"
+                    + " selector. Default: Same.")
     @Default("Same")
     private NamespacesFrom from;
 
-    @JsonPropertyDescription("Label selector for namespaces; used with from: Selector only.")
+    @JsonPropertyDescription("Label selector for namespaces. Applies only to from: Selector.")
     @ValidationRule(
             value =
                     "(has(self.matchLabels) && size(self.matchLabels) > 0) || (has(self.matchExpressions) && size(self.matchExpressions) > 0)",

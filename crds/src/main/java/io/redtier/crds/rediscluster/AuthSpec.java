@@ -14,41 +14,47 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.enabled) || self.enabled || !has(self.passwordSecretRef)",
-        message = "passwordSecretRef has no effect with enabled: false; remove it or write enabled: true",
+        message = "passwordSecretRef has no effect with enabled: false; remove it, or set enabled: true",
         fieldPath = ".passwordSecretRef")
 @ValidationRule(
         value = "!has(self.enabled) || self.enabled || !has(self.users) || size(self.users) == 0",
         message =
-                "users have no effect with enabled: false, anybody may do anything then; remove them or write enabled: true",
+                "users have no effect with enabled: false, because every client then has full access; remove users, or "
+                        + "set enabled: true",
         fieldPath = ".users")
 @ValidationRule(
         value = "!has(self.enabled) || self.enabled || !has(self.bindingUser)",
-        message = "bindingUser has no effect with enabled: false; remove it or write enabled: true",
+        message = "bindingUser has no effect with enabled: false; remove it, or set enabled: true",
         fieldPath = ".bindingUser")
 @SchemaCustomizer(value = MapLists.class, input = "users[name]")
 @Data
 public class AuthSpec {
 
-    @JsonPropertyDescription("Whether a password is needed. Default: true.")
+    @JsonPropertyDescription("Whether clients must authenticate with a password. Default: true.")
     @Default("true")
     private Boolean enabled;
 
     @JsonPropertyDescription(
-            "The password of the default user. Default: the operator makes one and keeps it in the Secret <name>-auth.")
+            "The password of the default user. Default: the operator generates a password and stores it in the Secret"
+                    + " <name>-auth.")
     private SecretKeyRef passwordSecretRef;
 
     // No default in the schema: the API server would fill it in for objects that it has stored before, too.
     @JsonPropertyDescription(
-            "Whose login the Secret <name>-binding holds. Client: a user for apps, with all data and nothing that changes the server; Administrator: the default user, with all rights. Default: Client for new RedisClusters; one of an earlier operator keeps Administrator, and says so in status.")
+            "The user whose credentials are in the Secret <name>-binding. Client: a user for apps that can access all"
+                    + " data but cannot reconfigure the server. Administrator: the default user, with all permissions. Default:"
+                    + " Client for new RedisClusters. A RedisCluster created before this field existed keeps Administrator and "
+                    + "reports that in its status.")
     private BindingUser bindingUser;
 
     @JsonPropertyDescription(
-            "When the passwords that the operator makes are replaced, those of workloads too. Default: when it is asked"
-                    + " for.")
+            "Rotation of the passwords that the operator generates, including those of workloads. Default: passwords "
+                    + "are rotated only on request.")
     private RotationSpec rotation;
 
     @JsonPropertyDescription(
-            "Users besides the default one, by name, with the rights that each is given. On every node within seconds of a change, without closing anybody else's connection. Default: none.")
+            "ACL users in addition to the default user, each with its name and permissions. A change reaches every "
+                    + "Redis node within seconds and does not close the connections of other users. Default: none.")
     @Size(max = 64)
     private List<UserSpec> users;
 }

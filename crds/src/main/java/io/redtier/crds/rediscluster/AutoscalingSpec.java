@@ -15,7 +15,8 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.maxShards) || has(self.maxReplicas)",
-        message = "nothing is scaled without a maximum; write maxShards: 10 or maxReplicas: 5")
+        message =
+                "autoscaling requires a maximum; set maxShards or maxReplicas, for example maxShards: 10 or maxReplicas: 5")
 @ValidationRule(
         value = "!has(self.maxShards) || (has(self.minShards) ? self.minShards : 3) <= self.maxShards",
         message = "minShards (default 3) must not be above maxShards",
@@ -27,67 +28,71 @@ import lombok.Data;
 @Data
 public class AutoscalingSpec {
 
-    @JsonPropertyDescription("The fewest shards. Default: 3.")
+    @JsonPropertyDescription("Minimum number of shards. Default: 3.")
     @Min(3)
     @Max(64)
     private Integer minShards;
 
     @JsonPropertyDescription(
-            "The most shards. With it the operator decides how many there are, and spec.shards is where it begins; in mode Cluster"
-                    + " only. No default.")
+            "Maximum number of shards. When it is set, the operator chooses the number of shards, starting from "
+                    + "spec.shards. Applies only to Cluster mode. No default.")
     @Min(3)
     @Max(64)
     private Integer maxShards;
 
-    @JsonPropertyDescription("The fewest replicas, in mode Cluster of each primary. Default: 1.")
+    @JsonPropertyDescription("Minimum number of replicas (per primary in Cluster mode). Default: 1.")
     @Min(1)
     @Max(15)
     private Integer minReplicas;
 
     @JsonPropertyDescription(
-            "The most replicas. With it the operator decides how many there are, and spec.replicas is where it begins. No default.")
+            "Maximum number of replicas. When it is set, the operator chooses the number of replicas, starting from "
+                    + "spec.replicas. No default.")
     @Min(1)
     @Max(15)
     private Integer maxReplicas;
 
-    @JsonPropertyDescription("How full the primaries are to be, in percent of their memory for data. Default: 80.")
+    @JsonPropertyDescription("Target memory usage of the primaries, as a percentage of their maxmemory. Default: 80.")
     @Min(10)
     @Max(90)
     @Default("80")
     private Integer memoryPercent;
 
     @JsonPropertyDescription(
-            "How busy nodes are to be, in percent of one processor: a node does its work on one. Default: 70.")
+            "Target CPU usage of each Redis node, as a percentage of one core. Redis runs commands on a single core. "
+                    + "Default: 70.")
     @Min(10)
     @Max(90)
     @Default("70")
     private Integer cpuPercent;
 
-    @JsonPropertyDescription("How many operations a second a node is to answer. Default: as many as its processor can.")
+    @JsonPropertyDescription(
+            "Target number of operations per second for each Redis node. Default: no target; only CPU usage limits the load.")
     @Min(1)
     private Integer opsPerSecondPerNode;
 
-    @JsonPropertyDescription("How long after there are fewer nodes there may be more again. Default: 60s.")
+    @JsonPropertyDescription("Minimum time between a scale-in and the next scale-out. Default: 60s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')",
-            message = "write a duration from 10s to 24h, such as 60s")
+            message = "use a duration from 10s to 24h, such as 60s")
     @Default("60s")
     private String scaleOutCooldown;
 
-    @JsonPropertyDescription("How long after a change there may be fewer nodes. Default: 300s.")
+    @JsonPropertyDescription("Minimum time between any scaling and the next scale-in. Default: 300s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')",
-            message = "write a duration from 10s to 24h, such as 300s")
+            message = "use a duration from 10s to 24h, such as 300s")
     @Default("300s")
     private String scaleInCooldown;
 
-    @JsonPropertyDescription("Whether the operator only says in the status what it would do. Default: false.")
+    @JsonPropertyDescription(
+            "Whether the operator only reports its scaling decisions in the status, without applying them. Default: false.")
     @Default("false")
     private Boolean dryRun;
 }

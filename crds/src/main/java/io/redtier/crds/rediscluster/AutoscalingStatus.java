@@ -9,15 +9,15 @@ import lombok.Data;
 @Data
 public class AutoscalingStatus {
 
-    @JsonPropertyDescription("How many shards there are to be; missing where spec.shards says that.")
+    @JsonPropertyDescription("Desired number of shards. Absent when spec.shards determines the number.")
     private Integer shards;
 
-    @JsonPropertyDescription("How many replicas there are to be; missing where spec.replicas says that.")
+    @JsonPropertyDescription("Desired number of replicas. Absent when spec.replicas determines the number.")
     private Integer replicas;
 
-    @JsonPropertyDescription("When there were last to be more.")
+    @JsonPropertyDescription("Time of the last decision to scale out.")
     private String scaledOutAt;
 
-    @JsonPropertyDescription("When there were last to be fewer.")
+    @JsonPropertyDescription("Time of the last decision to scale in.")
     private String scaledInAt;
 }

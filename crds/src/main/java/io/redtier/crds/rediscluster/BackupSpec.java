@@ -16,19 +16,21 @@ import lombok.Data;
 @Data
 public class BackupSpec {
 
-    @JsonPropertyDescription("Where backups are kept; also those that are made by hand, unless they say otherwise.")
+    @JsonPropertyDescription(
+            "Where backups are stored. Manually created RedisBackups also use this destination unless they set their own.")
     @Required
     private BackupDestination destination;
 
     @JsonPropertyDescription(
-            "When to begin, in the syntax of a CronJob: minute, hour, day of the month, month, day of the week; 0 3 * * * is every night at"
-                    + " 3. Default: 0 3 * * *.")
+            "When backups start, in cron syntax as in a CronJob: minute, hour, day of the month, month, day of the "
+                    + "week. For example, 0 3 * * * is every day at 03:00. Default: 0 3 * * *.")
     @Size(min = 1, max = 128)
     @ValidationRule(
             value =
                     "self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly)) *$')",
-            message = "write five fields: minute, hour, day of the month, month, day of the week, such as 0 3 * * *;"
-                    + " or a macro such as @daily")
+            message =
+                    "use five fields: minute, hour, day of the month, month, day of the week, such as 0 3 * * *; or a macro "
+                            + "such as @daily")
     @Default("0 3 * * *")
     private String schedule;
 
@@ -38,21 +40,22 @@ public class BackupSpec {
     private String timeZone;
 
     @JsonPropertyDescription(
-            "How long a backup may take, and how late it may begin. One that is not done by then is given up. Default: 2h.")
+            "Maximum duration of a backup, and maximum delay of its start. A backup that has not finished within this"
+                    + " time is aborted. Default: 2h.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1m') && duration(self) <= duration('168h')",
-            message = "write a duration from 1m to 168h (a week), such as 2h")
+            message = "use a duration from 1m to 168h (a week), such as 2h")
     @Default("2h")
     private String window;
 
-    @JsonPropertyDescription("How many backups are kept. Default: the last 5 that were verified.")
+    @JsonPropertyDescription("How many backups are kept. Default: the last 5 verified backups.")
     @Default("{}")
     private RetentionSpec retention;
 
-    @JsonPropertyDescription("Whether no backups are made by schedule now. Default: false.")
+    @JsonPropertyDescription("Whether scheduled backups are suspended. Default: false.")
     @Default("false")
     private Boolean suspend;
 }

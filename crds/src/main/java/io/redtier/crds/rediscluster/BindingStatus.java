@@ -13,6 +13,7 @@ public class BindingStatus {
     private String name;
 
     @JsonPropertyDescription(
-            "When its password was replaced last, such as 2026-12-21T10:00:00Z; missing if it never was.")
+            "Time of the last rotation of the password in the Secret, such as 2026-12-21T10:00:00Z. Absent if the "
+                    + "password was never rotated.")
     private String passwordRotatedAt;
 }

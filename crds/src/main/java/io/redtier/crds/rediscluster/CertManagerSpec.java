@@ -11,7 +11,7 @@ import lombok.Data;
 @Data
 public class CertManagerSpec {
 
-    @JsonPropertyDescription("Who signs the certificates.")
+    @JsonPropertyDescription("The cert-manager issuer that signs the certificates.")
     @Required
     private IssuerRef issuerRef;
 
@@ -21,6 +21,6 @@ public class CertManagerSpec {
     private String commonName;
 
     @JsonPropertyDescription(
-            "Algorithm and size of the private key, for issuers that allow only some. Default: ECDSA-256.")
+            "Algorithm and size of the private key, for issuers that restrict key types. Default: ECDSA-256.")
     private CertificateKeyType keyType;
 }

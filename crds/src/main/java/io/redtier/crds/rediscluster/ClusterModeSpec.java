@@ -15,19 +15,22 @@ import lombok.Data;
 public class ClusterModeSpec {
 
     @JsonPropertyDescription(
-            "Time without an answer after which nodes take one of them for failed, and promote a replica in its place. From 1s to 5m. Default: 5s.")
+            "Time without a response after which the other Redis nodes consider a node failed and promote one of its "
+                    + "replicas. From 1s to 5m. Default: 5s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1s') && duration(self) <= duration('5m')",
             message =
-                    "write a duration from 1s to 5m, such as 5s or 15s; with less, a short pause of the network is a failover")
+                    "use a duration from 1s to 5m, such as 5s or 15s; with a shorter timeout, a brief network interruption "
+                            + "causes a failover")
     @Default("5s")
     private String nodeTimeout;
 
     @JsonPropertyDescription(
-            "Whether all nodes refuse every request while some slots have no primary, instead of those slots alone. Default: false.")
+            "Whether all Redis nodes reject every request while any slot has no primary. If false, only requests for "
+                    + "the affected slots fail. Default: false.")
     @Default("false")
     private Boolean requireFullCoverage;
 }

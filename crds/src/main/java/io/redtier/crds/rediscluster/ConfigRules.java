@@ -47,10 +47,10 @@ public final class ConfigRules {
     static final String AUTH_MESSAGE = AUTH_LIST + FIRST + "' is set by spec.auth; remove it from config'";
     static final String OWNED = "!" + OWNED_LIST + NONE + " && !self.exists(d, d.matches('" + FAMILIES + "'))";
     static final String OWNED_MESSAGE = "(" + OWNED_LIST + ".filter(d, d in self) + self.filter(d, d.matches('"
-            + FAMILIES + "')))[0] + ' is owned by the operator; remove it from config'";
+            + FAMILIES + "')))[0] + ' is managed by the operator; remove it from config'";
     static final String DANGEROUS = "!" + DANGEROUS_LIST + NONE;
     static final String DANGEROUS_MESSAGE = DANGEROUS_LIST + FIRST
-            + "' would let a configuration run code or bypass protection, so it is not allowed; remove it from config'";
+            + "' is not allowed, because it could run code or bypass security controls; remove it from config'";
     /** Names of Valkey for directives of spec.auth, which were taken at first: who has them already may keep them. */
     static final String PRIMARY_AUTH =
             "(!has(self.primaryauth) || (oldSelf.hasValue() && has(oldSelf.value().primaryauth)))"

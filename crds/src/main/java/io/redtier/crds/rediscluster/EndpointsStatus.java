@@ -9,19 +9,20 @@ import lombok.Data;
 @Data
 public class EndpointsStatus {
 
-    @JsonPropertyDescription("Takes writes; follows the primary. Not in mode Cluster.")
+    @JsonPropertyDescription("Address for writes, which follows the primary after a failover. Absent in Cluster mode.")
     private String primary;
 
-    @JsonPropertyDescription("Reads from replicas; the primary where there is none. Not in mode Cluster.")
+    @JsonPropertyDescription(
+            "Address for reads from replicas, or from the primary if there is no replica. Absent in Cluster mode.")
     private String read;
 
-    @JsonPropertyDescription("The sentinels; in mode Sentinel only.")
+    @JsonPropertyDescription("Address of the sentinels. Only in Sentinel mode.")
     private String sentinel;
 
     @JsonPropertyDescription(
-            "Any node, for a client that knows Redis Cluster to find all others by; in mode Cluster only.")
+            "Seed address from which a Redis Cluster client discovers all Redis nodes. Only in Cluster mode.")
     private String cluster;
 
-    @JsonPropertyDescription("Any of the above for clients outside Kubernetes; with externalAccess only.")
+    @JsonPropertyDescription("Address for clients outside Kubernetes. Only with spec.externalAccess.")
     private String external;
 }

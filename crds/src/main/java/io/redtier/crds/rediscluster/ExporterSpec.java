@@ -14,22 +14,23 @@ import lombok.Data;
 @Data
 public class ExporterSpec {
 
-    @JsonPropertyDescription("Whether there is one. Default: true.")
+    @JsonPropertyDescription("Whether the exporter is enabled. Default: true.")
     @Default("true")
     private Boolean enabled;
 
     @JsonPropertyDescription(
-            "Container image of redis_exporter, 1.83 or later. Default: the one that the operator is given by its chart.")
+            "Container image of redis_exporter, version 1.83 or later. Default: the value exporterImage of the "
+                    + "operator's Helm chart.")
     @Size(min = 1, max = 512)
     @ValidationRule(
             value = "self.matches('^[^[:space:]]*$') && !self.contains('://')",
-            message = "write an image as registry/name:tag, without https:// and blanks, such as"
-                    + " registry.example.com/redis_exporter:v1.86.0")
+            message =
+                    "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis_exporter:v1.86.0")
     private String image;
 
     @JsonPropertyDescription(
-            "CPU and memory of each exporter (requests and limits). Default: it requests 10m of CPU and 24Mi of memory, and"
-                    + " may use 96Mi.")
+            "CPU and memory requests and limits of each exporter. Default: requests of 10m CPU and 24Mi memory, and a"
+                    + " memory limit of 96Mi.")
     @SchemaFrom(type = ResourcesSchema.class)
     private ResourceRequirements resources;
 }

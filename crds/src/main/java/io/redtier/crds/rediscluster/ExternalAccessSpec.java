@@ -18,19 +18,21 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.sourceRanges) || self.type == 'LoadBalancer'",
-        message = "sourceRanges has an effect with type LoadBalancer only; remove it, or admit clients by a firewall",
+        message = "sourceRanges applies only to type LoadBalancer; remove sourceRanges, and restrict clients with a "
+                + "firewall if needed",
         fieldPath = ".sourceRanges")
 @Data
 public class ExternalAccessSpec {
 
     @JsonPropertyDescription(
-            "LoadBalancer: by an address that the cloud gives; NodePort: by ports of the Kubernetes nodes. No default.")
+            "LoadBalancer: clients connect to the address of a cloud load balancer. NodePort: clients connect to "
+                    + "ports on the Kubernetes nodes. No default.")
     @Required
     private ExternalAccessType type;
 
     @JsonPropertyDescription(
-            "Name or address by which clients get there, such as redis.example.com. Default: the address of the load"
-                    + " balancer; with NodePort that of a Kubernetes node.")
+            "Host name or IP address that external clients connect to, such as redis.example.com. Default: the "
+                    + "address of the load balancer, or with NodePort the address of a Kubernetes node.")
     @Size(min = 1, max = 253)
     @ValidationRule(
             value = "self.matches('^([0-9a-z]([0-9a-z-]*[0-9a-z])?[.])*[a-z]([0-9a-z-]*[0-9a-z])?$') ||"
@@ -38,28 +40,30 @@ public class ExternalAccessSpec {
                     + " self.matches('^([0-9a-f]{1,4}:){7}[0-9a-f]{1,4}$') ||"
                     + " (self.matches('^([0-9a-f]{1,4}(:[0-9a-f]{1,4}){0,5})?::([0-9a-f]{1,4}(:[0-9a-f]{1,4}){0,5})?$') &&"
                     + " !self.matches('^([^:]*:){8}'))",
-            message = "write a name or an address alone, without port and redis://, such as redis.example.com")
+            message = "use only a host name or IP address, without a port or redis://, such as redis.example.com")
     private String host;
 
-    @JsonPropertyDescription("Annotations of the Service, by which clouds are told more of it. Default: none.")
+    @JsonPropertyDescription(
+            "Annotations to add to the Service, for example to configure a cloud load balancer. Default: none.")
     @Size(max = 32)
     private Map<String, @Size(max = 4096) String> annotations;
 
     @JsonPropertyDescription(
-            "Networks whose clients the load balancer lets in, such as 203.0.113.0/24. Default: all networks.")
+            "Client networks that the load balancer allows, in CIDR notation, such as 203.0.113.0/24. Default: all networks.")
     @Size(min = 1, max = 64)
     @ValidationRule(
             value = "self.all(r, r.matches('^[0-9a-fA-F.:]+/[0-9]{1,3}$'))",
-            message = "write each network with its length, such as 203.0.113.0/24")
+            message = "use CIDR notation for each network, such as 203.0.113.0/24")
     private List<@Size(max = 64) String> sourceRanges;
 
-    @JsonPropertyDescription("Number of pods that lead clients in. Default: 2.")
+    @JsonPropertyDescription("Number of gateway pods, which proxy external connections to Redis. Default: 2.")
     @Min(1)
     @Max(32)
     @Default("2")
     private Integer replicas;
 
-    @JsonPropertyDescription("CPU and memory of each of these pods (requests and limits). Default: those of a sidecar.")
+    @JsonPropertyDescription(
+            "CPU and memory requests and limits of each gateway pod. Default: the same as for a sidecar.")
     @SchemaFrom(type = ResourcesSchema.class)
     private ResourceRequirements resources;
 }

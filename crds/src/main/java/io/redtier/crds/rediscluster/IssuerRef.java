@@ -14,18 +14,18 @@ import lombok.Data;
 @Data
 public class IssuerRef {
 
-    @JsonPropertyDescription("Name of the issuer. It needs to be one whose certificates come with ca.crt.")
+    @JsonPropertyDescription("Name of the issuer. The issuer must provide ca.crt with its certificates.")
     @Required
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String name;
 
-    @JsonPropertyDescription("Issuer or ClusterIssuer, or the kind of an external one. Default: Issuer.")
+    @JsonPropertyDescription("Issuer, ClusterIssuer, or the kind of an external issuer. Default: Issuer.")
     @Default("Issuer")
     @Size(min = 1, max = 63)
     private String kind;
 
-    @JsonPropertyDescription("API group of that kind. Default: cert-manager.io.")
+    @JsonPropertyDescription("API group of the issuer's kind. Default: cert-manager.io.")
     @Default("cert-manager.io")
     @Size(min = 1, max = 253)
     private String group;

@@ -12,12 +12,12 @@ public class LastBackupStatus {
     @JsonPropertyDescription("Name of the RedisBackup.")
     private String name;
 
-    @JsonPropertyDescription("When it began: what was written later is not in it.")
+    @JsonPropertyDescription("Time when the backup started. The backup does not contain later writes.")
     private String time;
 
-    @JsonPropertyDescription("Number of keys in it.")
+    @JsonPropertyDescription("Number of keys in the backup.")
     private Long keys;
 
-    @JsonPropertyDescription("Size of its files, such as 1.2 GiB.")
+    @JsonPropertyDescription("Total size of the backup files, such as 1.2 GiB.")
     private String size;
 }

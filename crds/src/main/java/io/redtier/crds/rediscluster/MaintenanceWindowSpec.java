@@ -16,24 +16,27 @@ import lombok.Data;
 public class MaintenanceWindowSpec {
 
     @JsonPropertyDescription(
-            "When it opens, in the syntax of a CronJob: minute, hour, day of the month, month, day of the week; 0 5 * * 0 is every Sunday at"
-                    + " 5.")
+            "When the window opens, in cron syntax as in a CronJob: minute, hour, day of the month, month, day of the"
+                    + " week. For example, 0 5 * * 0 is every Sunday at 05:00.")
     @Required
     @Size(min = 1, max = 128)
     @ValidationRule(
             value =
                     "self.matches('^ *([^[:space:]]+( +[^[:space:]]+){4}|@(yearly|annually|monthly|weekly|daily|midnight|hourly)) *$')",
-            message = "write five fields: minute, hour, day of the month, month, day of the week, such as 0 5 * * 0;"
-                    + " or a macro such as @daily")
+            message =
+                    "use five fields: minute, hour, day of the month, month, day of the week, such as 0 5 * * 0; or a macro "
+                            + "such as @daily")
     private String start;
 
-    @JsonPropertyDescription("How long it stays open. What is under way then ends at its next safe step. Default: 2h.")
+    @JsonPropertyDescription(
+            "How long the window stays open. An operation that is in progress when the window closes stops at its "
+                    + "next safe step. Default: 2h.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1m') && duration(self) <= duration('168h')",
-            message = "write a duration from 1m to 168h (a week), such as 2h")
+            message = "use a duration from 1m to 168h (a week), such as 2h")
     @Default("2h")
     private String duration;
 
@@ -43,8 +46,8 @@ public class MaintenanceWindowSpec {
     private String timeZone;
 
     @JsonPropertyDescription(
-            "Whether Redis gets the minor versions that the ConfigMap redtier-versions in the operator's namespace names for"
-                    + " spec.version, within the window. Default: false.")
+            "Whether Redis is automatically upgraded during the window to the minor version that the ConfigMap "
+                    + "redtier-versions, in the operator's namespace, lists for spec.version. Default: false.")
     @Default("false")
     private Boolean autoMinorUpgrade;
 }

@@ -19,18 +19,21 @@ import lombok.Data;
 public class MemorySpec {
 
     @JsonPropertyDescription(
-            "Memory that Redis may use for data, as 512Mi or 2Gi. Give either this or maxMemoryPercentOfLimit.")
+            "Memory that Redis can use for data (maxmemory), such as 512Mi or 2Gi. Set either this field or "
+                    + "maxMemoryPercentOfLimit.")
     @ValidationRule(value = Sizes.AT_LEAST_1MI, message = Sizes.AT_LEAST_1MI_MESSAGE)
     private Quantity maxMemory;
 
     @JsonPropertyDescription(
-            "Memory that Redis may use for data, in percent of resources.limits.memory. Leave room for buffers and forks: 75 is a good value.")
+            "Memory that Redis can use for data, as a percentage of resources.limits.memory. Leave room for buffers "
+                    + "and forks; 75 is recommended.")
     @Min(1)
     @Max(95)
     private Integer maxMemoryPercentOfLimit;
 
     @JsonPropertyDescription(
-            "What Redis does at the limit, in its own words. Locks need noeviction. Default: allkeys-lru.")
+            "The eviction policy (maxmemory-policy) that Redis applies at the memory limit. Locks require noeviction."
+                    + " Default: allkeys-lru.")
     @Default("allkeys-lru")
     private EvictionPolicy policy;
 }

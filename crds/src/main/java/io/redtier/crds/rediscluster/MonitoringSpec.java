@@ -11,8 +11,8 @@ import lombok.Data;
 public class MonitoringSpec {
 
     @JsonPropertyDescription(
-            "Whether there is a PodMonitor for the exporters, which needs Prometheus Operator. Without it they have the"
-                    + " annotations prometheus.io/scrape and prometheus.io/port. Default: false.")
+            "Whether to create a PodMonitor for the exporters. Requires Prometheus Operator. Without a PodMonitor, "
+                    + "the exporter pods have the annotations prometheus.io/scrape and prometheus.io/port. Default: false.")
     @Default("false")
     private Boolean podMonitor;
 }

@@ -11,6 +11,8 @@ public class NetworkPolicySpec {
 
     // No default in the schema: the API server would fill it in for objects that it has stored before, too.
     @JsonPropertyDescription(
-            "true: the operator keeps a NetworkPolicy that admits the pods of this namespace, of the namespaces in access.allowedNamespaces, and itself; false: there is none. Default: true for new RedisClusters; one of an earlier operator stays open, and says so in status.")
+            "Whether the operator manages a NetworkPolicy that allows connections only from this namespace, the "
+                    + "namespaces in access.allowedNamespaces and the operator. Default: true for new RedisClusters. A "
+                    + "RedisCluster created before this field existed gets no NetworkPolicy and reports that in its status.")
     private Boolean enabled;
 }

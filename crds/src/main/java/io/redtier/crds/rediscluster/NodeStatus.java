@@ -17,7 +17,7 @@ public class NodeStatus {
     @JsonPropertyDescription("IP address of the pod.")
     private String ip;
 
-    @JsonPropertyDescription("Primary, Replica, or Unknown when the node does not answer.")
+    @JsonPropertyDescription("Primary, Replica, or Unknown while the Redis node does not respond.")
     private NodeRole role;
 
     @JsonPropertyDescription("Whether the pod is ready.")
@@ -26,10 +26,12 @@ public class NodeStatus {
     @JsonPropertyDescription("Replication lag behind the primary in bytes; 0 for the primary.")
     private Long lagBytes;
 
-    @JsonPropertyDescription("Number of its shard, from 0, in order of the slots; in mode Cluster only.")
+    @JsonPropertyDescription(
+            "Index of the Redis node's shard, starting at 0 and ordered by slots. Only in Cluster mode.")
     private Integer shard;
 
-    @JsonPropertyDescription("Slots that it owns, as 0-5460,6000; those of primaries in mode Cluster only.")
+    @JsonPropertyDescription(
+            "Hash slots that the Redis node owns, such as 0-5460,6000. Only for primaries in Cluster mode.")
     private String slots;
 
     @JsonPropertyDescription("Redis version that the node runs.")

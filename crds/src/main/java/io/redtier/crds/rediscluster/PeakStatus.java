@@ -12,9 +12,9 @@ public class PeakStatus {
     @JsonPropertyDescription("The day in UTC, such as 2026-12-22.")
     private String day;
 
-    @JsonPropertyDescription("How full the fullest primary was, in percent of its memory for data.")
+    @JsonPropertyDescription("Highest memory usage of any primary, as a percentage of its maxmemory.")
     private Integer memoryPercent;
 
-    @JsonPropertyDescription("How busy the busiest node was within a minute, in percent of one processor.")
+    @JsonPropertyDescription("Highest one-minute CPU usage of any Redis node, as a percentage of one core.")
     private Integer cpuPercent;
 }

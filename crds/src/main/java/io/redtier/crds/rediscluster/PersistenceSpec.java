@@ -14,17 +14,19 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.mode) || self.mode == 'None' || has(self.size)",
-        message = "mode Snapshot or AppendOnly needs size, for example 10Gi",
+        message = "mode Snapshot or AppendOnly requires size, for example 10Gi",
         fieldPath = ".size",
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode",
-        message = "mode cannot be changed: create another RedisCluster with the mode you want and move the data",
+        message =
+                "persistence.mode is immutable; create a new RedisCluster with the mode you want and migrate the data",
         fieldPath = ".mode")
 @ValidationRule(
         value = "!has(self.size) || !has(oldSelf.size) ||"
                 + " !quantity(string(oldSelf.size)).isGreaterThan(quantity(string(self.size)))",
-        message = "size can only grow: write the former size or more, or create another RedisCluster and move the data",
+        message =
+                "size can only increase; use the previous size or more, or create a new RedisCluster and migrate the data",
         fieldPath = ".size")
 @ValidationRule(
         value = "(has(self.mode) && self.mode != 'None') || !(has(self.size) || has(self.storageClassName)) ||"
@@ -39,30 +41,30 @@ public class PersistenceSpec {
 
     /** Told of {@code mode} where there is a size and nothing is stored. */
     public static final String WITHOUT_MODE =
-            "nothing is stored with mode None; write mode: AppendOnly or Snapshot, or remove size and storageClassName";
+            "nothing is stored with mode None; set mode: AppendOnly or Snapshot, or remove size and storageClassName";
 
     @JsonPropertyDescription(
-            "None: nothing is written; Snapshot: RDB snapshots; AppendOnly: append-only file, synced every second."
-                    + " Cannot be changed. Default: None.")
+            "None: nothing is written to disk. Snapshot: RDB snapshots. AppendOnly: an append-only file (AOF), synced"
+                    + " every second. Immutable. Default: None.")
     @Default("None")
     private PersistenceMode mode;
 
     @JsonPropertyDescription(
-            "Size of the volume of each node, as 10Gi. Needed unless mode is None. Can grow where the StorageClass"
-                    + " allows it.")
+            "Size of each Redis node's volume, such as 10Gi. Required unless mode is None. It can be increased if the"
+                    + " StorageClass allows volume expansion.")
     @ValidationRule(value = Sizes.AT_LEAST_1MI, message = Sizes.AT_LEAST_1MI_MESSAGE)
     private Quantity size;
 
     @JsonPropertyDescription(
-            "StorageClass of the volumes. Can be corrected until there is a first primary. Default: the cluster's"
-                    + " default StorageClass.")
+            "StorageClass of the volumes. It can be changed until the RedisCluster has its first primary. Default: "
+                    + "the default StorageClass of the Kubernetes cluster.")
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String storageClassName;
 
     @JsonPropertyDescription(
-            "Retain: the PersistentVolumeClaims stay when the RedisCluster is deleted; Delete: they go with it."
-                    + " Default: Retain.")
+            "What happens to the PersistentVolumeClaims when the RedisCluster is deleted. Retain: they are kept. "
+                    + "Delete: they are deleted. Default: Retain.")
     @Default("Retain")
     private ReclaimPolicy reclaimPolicy;
 }

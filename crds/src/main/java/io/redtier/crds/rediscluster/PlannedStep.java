@@ -10,13 +10,13 @@ import lombok.Data;
 @Data
 public class PlannedStep {
 
-    @JsonPropertyDescription("What it does.")
+    @JsonPropertyDescription("The planned action.")
     @Required
     private String step;
 
-    @JsonPropertyDescription("Why it is needed.")
+    @JsonPropertyDescription("Why the step is needed.")
     private String reason;
 
-    @JsonPropertyDescription("Whether it waits for the maintenance window.")
+    @JsonPropertyDescription("Whether the step is waiting for the maintenance window.")
     private Boolean deferred;
 }

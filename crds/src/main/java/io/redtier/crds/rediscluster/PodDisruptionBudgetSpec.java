@@ -11,7 +11,8 @@ import lombok.Data;
 public class PodDisruptionBudgetSpec {
 
     @JsonPropertyDescription(
-            "Managed: the operator keeps a PodDisruptionBudget for the data pods and one for the sentinels; None: there is none. Default: Managed.")
+            "Managed: the operator manages one PodDisruptionBudget for the Redis pods and one for the sentinels. "
+                    + "None: no PodDisruptionBudget is created. Default: Managed.")
     @Default("Managed")
     private DisruptionBudgetMode mode;
 }

@@ -17,27 +17,27 @@ public class PodMetadata {
     private static final String UNSAFE =
             "k.startsWith('redtier.io/') || k.startsWith('container.apparmor.security.beta.kubernetes.io/') || k.startsWith('container.seccomp.security.alpha.kubernetes.io/') || k == 'seccomp.security.alpha.kubernetes.io/pod'";
 
-    @JsonPropertyDescription("Labels that the pods get beside those of Redtier, for example team: shop. Default: none.")
+    @JsonPropertyDescription("Additional labels for the pods, for example team: shop. Default: none.")
     @Size(max = 32)
     @ValidationRule(
             value = "!self.exists(k, " + OWN + ")",
-            message = "Redtier finds its pods by one of these labels; remove it, or use a name of your own",
-            messageExpression = "'Redtier finds its pods by the label ' + self.filter(k, " + OWN
-                    + ")[0] + '; remove it, or use a name of your own, for example example.com/team'")
+            message = "one of these labels is reserved for Redtier's pod selectors; remove it, or use a custom name",
+            messageExpression = "'the label ' + self.filter(k, " + OWN
+                    + ")[0] + ' is reserved for the pod selectors of Redtier; remove it, or use a custom name, for example "
+                    + "example.com/team'")
     @ValidationRule(
             value = "self.all(k, self[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))",
             message =
-                    "write values of labels with letters, digits, '-', '_' and '.', beginning and ending with a letter or digit; anything else can be an annotation")
+                    "label values can contain only letters, digits, '-', '_' and '.', and must start and end with a letter or"
+                            + " digit; use an annotation for other values")
     private Map<String, @Size(max = 63) String> labels;
 
-    @JsonPropertyDescription("Annotations that the pods get beside those of Redtier. Default: none.")
+    @JsonPropertyDescription("Additional annotations for the pods. Default: none.")
     @Size(max = 32)
     @ValidationRule(
             value = "!self.exists(k, " + UNSAFE + ")",
-            message =
-                    "an annotation here belongs to Redtier, or would take protection from the pods, so it is not allowed; remove it",
-            messageExpression =
-                    "self.filter(k, " + UNSAFE
-                            + ")[0] + ' belongs to Redtier, or would take protection from the pods, so it is not allowed; remove it'")
+            message = "one of these annotations is reserved for Redtier or would weaken pod security; remove it",
+            messageExpression = "self.filter(k, " + UNSAFE
+                    + ")[0] + ' is reserved for Redtier or would weaken pod security; remove it'")
     private Map<String, @Size(max = 4096) String> annotations;
 }

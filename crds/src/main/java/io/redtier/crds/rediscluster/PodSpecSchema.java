@@ -14,41 +14,45 @@ import java.util.List;
 class PodSpecSchema {
 
     @JsonPropertyDescription(
-            "More containers for the data pods. By the names redis and sentinel: env, volumeMounts, securityContext and imagePullPolicy of the containers that Redtier makes.")
+            "Additional containers for the Redis pods. Entries named redis or sentinel set env, volumeMounts, "
+                    + "securityContext and imagePullPolicy of the containers that Redtier creates.")
     public List<Named> containers;
 
-    @JsonPropertyDescription("Containers that run in the data pods before Redis starts.")
+    @JsonPropertyDescription("Init containers that run in the Redis pods before Redis starts.")
     public List<Named> initContainers;
 
     @JsonPropertyDescription(
-            "More volumes: configMap, secret, projected, downwardAPI, emptyDir or persistentVolumeClaim, which all pods share.")
+            "Additional volumes: configMap, secret, projected, downwardAPI, emptyDir or persistentVolumeClaim. All "
+                    + "pods share the same persistentVolumeClaim.")
     public List<Named> volumes;
 
-    @JsonPropertyDescription("Secrets by which images are pulled, beside those of the operator.")
+    @JsonPropertyDescription("Image pull Secrets, in addition to those configured for the operator.")
     public List<Named> imagePullSecrets;
 
-    @JsonPropertyDescription("ServiceAccount of the pods. Default: that of the namespace, without its token.")
+    @JsonPropertyDescription(
+            "ServiceAccount of the pods. Default: the default ServiceAccount of the namespace, without its token.")
     public String serviceAccountName;
 
     @JsonPropertyDescription(
-            "Whether containers get the token of the ServiceAccount, which has to be named then. Default: false.")
+            "Whether the ServiceAccount token is mounted in the containers. Requires serviceAccountName. Default: false.")
     public Boolean automountServiceAccountToken;
 
     @JsonPropertyDescription(
-            "runAsUser, runAsGroup, fsGroup, fsGroupChangePolicy, supplementalGroups, seccompProfile of the pods. Default: see userId.")
+            "Pod security context: runAsUser, runAsGroup, fsGroup, fsGroupChangePolicy, supplementalGroups and "
+                    + "seccompProfile. Default: determined by userId.")
     public Fields securityContext;
 
     @JsonPropertyDescription(
-            "nodeAffinity and podAffinity; what keeps the pods apart is in spec.scheduling, as are tolerations.")
+            "nodeAffinity and podAffinity of the pods. Configure pod spreading and tolerations in spec.scheduling.")
     public Fields affinity;
 
-    @JsonPropertyDescription("More name servers, search domains and options of the resolver.")
+    @JsonPropertyDescription("Additional DNS name servers, search domains and resolver options.")
     public Fields dnsConfig;
 
-    @JsonPropertyDescription("More lines of /etc/hosts.")
+    @JsonPropertyDescription("Additional entries for /etc/hosts.")
     public List<Fields> hostAliases;
 
-    @JsonPropertyDescription("Scheduler of the pods. Default: that of the cluster.")
+    @JsonPropertyDescription("Scheduler of the pods. Default: the default scheduler of the Kubernetes cluster.")
     public String schedulerName;
 
     @PreserveUnknownFields
@@ -57,7 +61,7 @@ class PodSpecSchema {
     @PreserveUnknownFields
     static class Named {
 
-        @JsonPropertyDescription("Its name, by which lists are merged.")
+        @JsonPropertyDescription("Name of the entry. Lists are merged by name.")
         @Required
         public String name;
     }

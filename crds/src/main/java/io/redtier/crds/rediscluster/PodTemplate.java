@@ -13,15 +13,18 @@ import lombok.Data;
 public class PodTemplate {
 
     @JsonPropertyDescription(
-            "Fixed: the pods run as user and group 999, those of the official images; FromCluster: they name no user, no group and no fsGroup, for clusters that give these to each namespace, as OpenShift does. Default: Fixed.")
+            "Fixed: the pods run as user and group 999, as in the official images. FromCluster: the pods specify no "
+                    + "user, group or fsGroup, for platforms such as OpenShift that assign them per namespace. Default: Fixed.")
     @Default("Fixed")
     private PodUser userId;
 
-    @JsonPropertyDescription("Labels and annotations of the pods. Default: those of Redtier.")
+    @JsonPropertyDescription("Labels and annotations of the pods. Default: only those that Redtier sets.")
     private PodMetadata metadata;
 
     @JsonPropertyDescription(
-            "Fields of a pod, written as in a Deployment and merged as Kubernetes merges. Everything here has to meet the Pod Security level restricted; a ServiceAccount, Secret, ConfigMap or PersistentVolumeClaim that it names needs the label redtier.io/use=allowed. Default: none.")
+            "Pod fields in the same format as in a Deployment, merged as in a Kubernetes strategic merge patch. They "
+                    + "must meet the restricted Pod Security Standard. Every referenced ServiceAccount, Secret, ConfigMap and "
+                    + "PersistentVolumeClaim must have the label redtier.io/use=allowed. Default: none.")
     @SchemaFrom(type = PodSpecSchema.class)
     // As it was written: what is wrong with it is said by the operator, and must not keep anybody from reading it.
     private Map<String, Object> spec;

@@ -33,8 +33,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @ValidationRule(
         value = "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')",
-        message = "metadata.name becomes part of Service and pod names: write at most 40 lower-case letters, digits and"
-                + " '-', starting with a letter")
+        message = "metadata.name is used in Service and pod names; use at most 40 lower-case letters, digits and '-', "
+                + "starting with a letter")
 @ValidationRule(
         value = "!has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned) &&"
                 + " self.status.slotsAssigned > 0)) || (has(self.spec.persistence.storageClassName) ?"
@@ -42,21 +42,21 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 + " (has(oldSelf.spec.persistence.storageClassName) ? oldSelf.spec.persistence.storageClassName :"
                 + " '')",
         message =
-                "storageClassName cannot be changed once there is data: create another RedisCluster with the class you"
-                        + " want and move the data",
+                "storageClassName cannot be changed after data is stored; create a new RedisCluster with the StorageClass"
+                        + " you want and migrate the data",
         fieldPath = ".spec.persistence.storageClassName")
 public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;
 
     @Required
-    @JsonPropertyDescription("What the RedisCluster should be.")
+    @JsonPropertyDescription("The desired state of the RedisCluster.")
     @Override
     public RedisClusterSpec getSpec() {
         return super.getSpec();
     }
 
-    @JsonPropertyDescription("What the RedisCluster is, as last observed by the operator.")
+    @JsonPropertyDescription("The state of the RedisCluster, as last observed by the operator.")
     @Override
     public RedisClusterStatus getStatus() {
         return super.getStatus();

@@ -21,28 +21,28 @@ import lombok.Data;
         message = "set exactly one of version (for example \"8.0\", which runs the image redis:8.0) and image")
 @ValidationRule(
         value = "self.mode != 'Sentinel' || self.replicas >= 1",
-        message = "mode Sentinel needs at least 1 replica to fail over to; write replicas: 2",
+        message = "Sentinel mode requires at least 1 replica to fail over to; set replicas: 2",
         fieldPath = ".replicas")
 @ValidationRule(
         value = "self.mode != 'Standalone' || self.replicas == 0",
-        message = "mode Standalone has a single node; write replicas: 0, or use mode Sentinel",
+        message = "Standalone mode has a single node; set replicas: 0, or use Sentinel mode",
         fieldPath = ".replicas")
 @ValidationRule(
         value = "self.mode != 'Cluster' || has(self.shards)",
-        message = "mode Cluster needs shards; write shards: 3",
+        message = "Cluster mode requires shards; set shards: 3",
         fieldPath = ".shards",
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "self.mode == 'Cluster' || !has(self.shards)",
-        message = "shards has no effect outside mode Cluster; remove it",
+        message = "shards has no effect outside Cluster mode; remove it",
         fieldPath = ".shards")
 @ValidationRule(
         value = "self.mode == 'Cluster' || !has(self.cluster)",
-        message = "cluster has no effect outside mode Cluster; remove it",
+        message = "cluster has no effect outside Cluster mode; remove it",
         fieldPath = ".cluster")
 @ValidationRule(
         value = "self.mode != 'Cluster' || !has(self.sentinel)",
-        message = "mode Cluster has no sentinels, its nodes elect a new primary themselves; remove sentinel",
+        message = "Cluster mode has no sentinels, because its nodes elect a new primary; remove sentinel",
         fieldPath = ".sentinel")
 @ValidationRule(
         value = "self.mode != 'Standalone' || !has(self.sentinel) || (oldSelf.hasValue() &&"
@@ -53,7 +53,9 @@ import lombok.Data;
 @ValidationRule(
         value = "!has(self.memory.maxMemoryPercentOfLimit) || (has(self.resources) && has(self.resources.limits) &&"
                 + " 'memory' in self.resources.limits)",
-        message = "maxMemoryPercentOfLimit needs resources.limits.memory, for example 1Gi; or write memory.maxMemory",
+        message =
+                "maxMemoryPercentOfLimit requires resources.limits.memory; set that limit, for example to 1Gi, or use "
+                        + "memory.maxMemory instead",
         fieldPath = ".memory.maxMemoryPercentOfLimit")
 @ValidationRule(
         value =
@@ -61,75 +63,78 @@ import lombok.Data;
                         + " !has(self.resources.limits) || !('memory' in self.resources.limits) ||"
                         + " !isQuantity(string(self.resources.limits['memory'])) ||"
                         + " quantity(string(self.memory.maxMemory)).isLessThan(quantity(string(self.resources.limits['memory'])))",
-        message = "maxMemory must be less than resources.limits.memory, or the container is killed before Redis evicts;"
-                + " leave a quarter of the limit for buffers",
+        message =
+                "maxMemory must be less than resources.limits.memory, or the container is OOM-killed before Redis evicts "
+                        + "keys; leave a quarter of the limit for buffers",
         fieldPath = ".memory.maxMemory")
 @ValidationRule(
         value = "!has(self.monitoring) || !has(self.monitoring.podMonitor) || !self.monitoring.podMonitor ||"
                 + " (has(self.exporter) && (!has(self.exporter.enabled) || self.exporter.enabled))",
-        message = "without an exporter there is nothing to scrape; write spec.exporter: {enabled: true}, too",
+        message = "a PodMonitor requires an exporter to scrape; also set spec.exporter: {enabled: true}",
         fieldPath = ".monitoring.podMonitor")
 @ValidationRule(
         value = "(has(self.auth) && has(self.auth.enabled) ? self.auth.enabled : true) == (has(oldSelf.auth) &&"
                 + " has(oldSelf.auth.enabled) ? oldSelf.auth.enabled : true)",
-        message =
-                "auth.enabled cannot be changed: create another RedisCluster with the auth you want and move the data",
+        message = "auth.enabled is immutable; create a new RedisCluster with the auth you want and migrate the data",
         fieldPath = ".auth.enabled")
 @ValidationRule(
         value = "!has(self.externalAccess) || !has(self.auth) || !has(self.auth.enabled) || self.auth.enabled",
-        message = "externalAccess lets other networks in, so a password is needed; remove externalAccess, or create a"
-                + " RedisCluster with auth",
+        message =
+                "externalAccess exposes Redis to other networks and requires a password; remove externalAccess, or create"
+                        + " a RedisCluster with auth enabled",
         fieldPath = ".externalAccess")
 @ValidationRule(
         value = "!has(self.autoscaling) || self.mode != 'Standalone'",
-        message = "mode Standalone has a single node; remove autoscaling, or use mode Sentinel or Cluster",
+        message = "Standalone mode has a single node; remove autoscaling, or use Sentinel or Cluster mode",
         fieldPath = ".autoscaling")
 @ValidationRule(
         value = "!has(self.autoscaling) || !has(self.autoscaling.maxShards) || self.mode == 'Cluster'",
-        message = "there are shards in mode Cluster only; write maxReplicas instead",
+        message = "maxShards applies only to Cluster mode; set maxReplicas instead",
         fieldPath = ".autoscaling.maxShards")
 @ValidationRule(
         value = "!has(self.restoreFrom) || (has(oldSelf.restoreFrom) && self.restoreFrom == oldSelf.restoreFrom)",
         message =
-                "a backup is restored into a new RedisCluster; create another one with restoreFrom, and leave this as it is",
+                "a backup can be restored only into a new RedisCluster; leave restoreFrom unchanged here, and create a "
+                        + "new RedisCluster with restoreFrom",
         fieldPath = ".restoreFrom")
 @Data
 public class RedisClusterSpec {
 
     /** Told of {@code sentinel}. */
     public static final String SENTINEL_WITHOUT_EFFECT =
-            "mode Standalone has no sentinels; remove sentinel, or write mode: Sentinel and replicas: 2";
+            "Standalone mode has no sentinels; remove sentinel, or set mode: Sentinel and replicas: 2";
 
     /** Told of {@code image}. */
-    public static final String IMAGE = "write an image as registry/name:tag, without https:// and blanks, such as"
-            + " registry.example.com/redis:8.0.2";
+    public static final String IMAGE =
+            "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis:8.0.2";
 
     @JsonPropertyDescription(
-            "Standalone: one node without failover; Sentinel: one primary with replicas and automatic failover;"
-                    + " Cluster: several primaries that share the keys, each with replicas and automatic failover. Cannot"
-                    + " be changed.")
+            "Standalone: one Redis node without failover. Sentinel: one primary with replicas and automatic failover."
+                    + " Cluster: keys are sharded across several primaries, each with replicas and automatic failover. "
+                    + "Immutable.")
     @Required
     @ValidationRule(
             value = "self == oldSelf",
-            message = "mode cannot be changed: create another RedisCluster with the mode you want and move the data",
+            message =
+                    "persistence.mode is immutable; create a new RedisCluster with the mode you want and migrate the data",
             messageExpression =
-                    "'mode cannot be changed from ' + oldSelf + ' to ' + self + ': create another RedisCluster with"
-                            + " mode ' + self + ' and move the data'")
+                    "'mode cannot be changed from ' + oldSelf + ' to ' + self + '; create a new RedisCluster with mode ' + "
+                            + "self + ' and migrate the data'")
     private Mode mode;
 
     @JsonPropertyDescription(
-            "Redis version, from 7.0 on, as \"8.0\" or \"8.0.2\"; runs the image redis:<version>. Give either this or"
-                    + " image.")
+            "Redis version, 7.0 or later, such as \"8.0\" or \"8.0.2\". The pods run the image redis:<version>. Set "
+                    + "either this field or image.")
     @Size(max = 16)
     @ValidationRule(
             value = "self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')",
-            message = "write a Redis version from 7.0 on in quotes, for example \"8.0\" or \"8.0.2\"; for Valkey or"
-                    + " another registry use image")
+            message =
+                    "use a quoted Redis version of 7.0 or later, for example \"8.0\" or \"8.0.2\"; for Valkey or another "
+                            + "registry, set image instead")
     private String version;
 
-    @JsonPropertyDescription(
-            "Container image of any Redis from 7.0 or Valkey from 8.0 on, as registry.example.com/redis:8.0.2. Give"
-                    + " either this or version.")
+    @JsonPropertyDescription("Container image of Redis 7.0 or later, or of Valkey 8.0 or later, such as "
+            + "registry.example.com/redis:8.0.2. Set either this field or version.")
     @Size(min = 1, max = 512)
     @ValidationRule(
             value = "self.matches('^[^[:space:]]*$') && !self.contains('://')",
@@ -137,75 +142,77 @@ public class RedisClusterSpec {
     private String image;
 
     @JsonPropertyDescription(
-            "Number of primaries that share the keys; needed in mode Cluster, at least 3. When it changes, slots move"
-                    + " with their keys while clients use them, until every primary owns as many; fewer shards are refused"
-                    + " in status while the data would not fit. No default.")
+            "Number of shards (primaries). Required in Cluster mode, and at least 3. When the number changes, the "
+                    + "operator rebalances slots and their keys online until all primaries own an equal share. If the data "
+                    + "would not fit into fewer shards, the scale-in is rejected in the status. No default.")
     @Max(64)
     @ValidationRule(
             value = "self >= 3",
-            message = "at least 3 primaries are needed so that two can elect a replica when one fails; write shards: 3,"
-                    + " or use mode Sentinel")
+            message =
+                    "at least 3 primaries are needed so that two can elect a replica when one fails; set shards: 3, or use "
+                            + "Sentinel mode")
     private Integer shards;
 
     @JsonPropertyDescription(
-            "Number of replicas, in mode Cluster of each primary; the primary is not counted. Mode Sentinel needs at"
-                    + " least 1 (2 is a good value), mode Cluster loses slots without any (1 is a good value), mode"
-                    + " Standalone has none. Default: 0.")
+            "Number of replicas (per primary in Cluster mode), not counting the primary. Sentinel mode requires at "
+                    + "least 1, and 2 is recommended. In Cluster mode 1 is recommended, because without a replica the slots of "
+                    + "a failed primary are lost. Standalone mode has no replicas. Default: 0.")
     @Min(0)
     @Max(15)
     @Default("0")
     @SpecReplicas
     private Integer replicas;
 
-    @JsonPropertyDescription("The sentinels; used in mode Sentinel. Default: 3 with a quorum of 2.")
+    @JsonPropertyDescription("Sentinel settings, for Sentinel mode. Default: 3 sentinels with a quorum of 2.")
     private SentinelSpec sentinel;
 
-    @JsonPropertyDescription("How the nodes work together in mode Cluster. Default: see its fields.")
+    @JsonPropertyDescription("Redis Cluster settings, for Cluster mode. Default: the defaults of the nested fields.")
     private ClusterModeSpec cluster;
 
     @JsonPropertyDescription(
-            "CPU and memory of each Redis container (requests and limits). Default: it requests 100m of CPU, and"
-                    + " memory for maxMemory; no limits.")
+            "CPU and memory requests and limits of each Redis container. Default: requests of 100m CPU and enough "
+                    + "memory for maxMemory, and no limits.")
     @SchemaFrom(type = ResourcesSchema.class)
     private ResourceRequirements resources;
 
-    @JsonPropertyDescription("How much memory Redis may use for data, and what it does then.")
+    @JsonPropertyDescription("The memory limit for data and the eviction policy.")
     @Required
     private MemorySpec memory;
 
-    @JsonPropertyDescription("Whether data is written to disk. Default: it is not.")
+    @JsonPropertyDescription("Whether and how data is written to disk. Default: no persistence.")
     @Default("{}")
     private PersistenceSpec persistence;
 
     @JsonPropertyDescription(
-            "Redis directives by name, for example tcp-keepalive: \"300\". Directives that other fields of this"
-                    + " resource own are refused. Default: none.")
+            "Redis configuration directives by name, for example tcp-keepalive: \"300\". Directives that other fields"
+                    + " of this resource control are rejected. Default: none.")
     @Size(max = 64)
     @ValidationRule(
             value = "self.all(k, k.matches('" + ConfigRules.NAME + "'))",
-            message = "directives are written in lower case as Redis spells them, for example tcp-keepalive",
-            messageExpression = "'not a directive: ' + self.filter(k, !k.matches('" + ConfigRules.NAME
-                    + "'))[0] + '; write directives in lower case as Redis spells them, for example tcp-keepalive'")
+            message = "directive names must be in lower case, as in redis.conf, for example tcp-keepalive",
+            messageExpression = "'invalid directive name: ' + self.filter(k, !k.matches('" + ConfigRules.NAME
+                    + "'))[0] + '; use lower-case names as in redis.conf, for example tcp-keepalive'")
     @ValidationRule(
             value = ConfigRules.MEMORY,
-            message = "a directive here is set by spec.memory; remove it from config",
+            message = "one of these directives is set by spec.memory; remove it from config",
             messageExpression = ConfigRules.MEMORY_MESSAGE)
     @ValidationRule(
             value = ConfigRules.PERSISTENCE,
-            message = "a directive here is set by spec.persistence; remove it from config",
+            message = "one of these directives is set by spec.persistence; remove it from config",
             messageExpression = ConfigRules.PERSISTENCE_MESSAGE)
     @ValidationRule(
             value = ConfigRules.AUTH,
-            message = "a directive here is set by spec.auth; remove it from config",
+            message = "one of these directives is set by spec.auth; remove it from config",
             messageExpression = ConfigRules.AUTH_MESSAGE)
     @ValidationRule(
             value = ConfigRules.OWNED,
-            message = "a directive here is owned by the operator; remove it from config",
+            message = "one of these directives is managed by the operator; remove it from config",
             messageExpression = ConfigRules.OWNED_MESSAGE)
     @ValidationRule(
             value = ConfigRules.DANGEROUS,
-            message = "a directive here would let a configuration run code or bypass protection, so it is not allowed;"
-                    + " remove it from config",
+            message =
+                    "one of these directives is not allowed, because it could run code or bypass security controls; remove it"
+                            + " from config",
             messageExpression = ConfigRules.DANGEROUS_MESSAGE)
     @ValidationRule(
             value = ConfigRules.PRIMARY_AUTH,
@@ -214,33 +221,35 @@ public class RedisClusterSpec {
     private Map<String, @Size(max = 4096) String> config;
 
     @JsonPropertyDescription(
-            "Changes the number of shards or replicas by memory, processor and operations. Default: the numbers stay as they are"
-                    + " written.")
+            "Scales the number of shards or replicas based on memory usage, CPU usage and operations per second. "
+                    + "Default: no autoscaling.")
     private AutoscalingSpec autoscaling;
 
-    @JsonPropertyDescription("Backups by schedule. Default: none.")
+    @JsonPropertyDescription("Scheduled backups. Default: none.")
     private BackupSpec backup;
 
     @JsonPropertyDescription(
-            "The backup that this RedisCluster begins with. Its mode must be the same, the number of shards may be another."
-                    + " Default: it begins empty.")
+            "The backup to restore into this new RedisCluster. The mode must match the backup; the number of shards "
+                    + "can differ. Default: the RedisCluster starts empty.")
     private RestoreSpec restoreFrom;
 
     @JsonPropertyDescription(
-            "When the operator may do what disrupts clients and mends nothing: restarts for a changed spec, failovers, moves of"
-                    + " slots. Repairs never wait. Default: at any time.")
+            "When the operator can make disruptive changes: restarts after a spec change, switchovers and slot "
+                    + "migrations. Outside the window these changes are postponed. Repairs always run immediately. Default: "
+                    + "changes are made at any time.")
     private MaintenanceWindowSpec maintenanceWindow;
 
-    @JsonPropertyDescription("Password protection. Default: enabled, with a generated password.")
+    @JsonPropertyDescription("Authentication settings. Default: enabled, with a generated password.")
     @Default("{}")
     private AuthSpec auth;
 
     @JsonPropertyDescription(
-            "Encryption of all connections: of clients, and between nodes and sentinels. May be changed while clients"
-                    + " write. Default: none.")
+            "TLS for all connections: from clients, and between Redis nodes and sentinels. It can be changed while "
+                    + "clients are writing. Default: no TLS.")
     private TlsSpec tls;
 
-    @JsonPropertyDescription("Where the pods run. Default: spread over zones and nodes where possible.")
+    @JsonPropertyDescription(
+            "Where the pods are scheduled. Default: spread across zones and Kubernetes nodes where possible.")
     @Default("{}")
     private SchedulingSpec scheduling;
 
@@ -248,31 +257,36 @@ public class RedisClusterSpec {
     @Default("{}")
     private PodDisruptionBudgetSpec podDisruptionBudget;
 
-    @JsonPropertyDescription("Who may point policies at this RedisCluster. Default: policies of its own namespace.")
+    @JsonPropertyDescription(
+            "Which namespaces can reference this RedisCluster in policies. Default: only the namespace of the RedisCluster.")
     @Default("{}")
     private AccessSpec access;
 
     @JsonPropertyDescription(
-            "Who can connect to the pods. Default: see its field. More clients are admitted by a NetworkPolicy of your own beside it.")
+            "Restricts network access to the pods. To allow more clients, add your own NetworkPolicy. Default: see "
+                    + "networkPolicy.enabled.")
     private NetworkPolicySpec networkPolicy;
 
-    @JsonPropertyDescription("Lets clients outside Kubernetes in. Default: it does not.")
+    @JsonPropertyDescription("Exposes Redis to clients outside Kubernetes. Default: not exposed.")
     private ExternalAccessSpec externalAccess;
 
     @JsonPropertyDescription(
-            "Prometheus metrics of each Redis, by redis_exporter in pods of its own: Redis does not restart for it."
-                    + " Default: none.")
+            "Prometheus metrics for each Redis node. redis_exporter runs in separate pods, so enabling it does not "
+                    + "restart Redis. Default: none.")
     private ExporterSpec exporter;
 
-    @JsonPropertyDescription("What tells Prometheus of this RedisCluster. Default: annotations of the exporters.")
+    @JsonPropertyDescription(
+            "How Prometheus discovers the exporters of this RedisCluster. Default: annotations on the exporter pods.")
     private MonitoringSpec monitoring;
 
     @JsonPropertyDescription(
-            "What the pods have beside what Redtier gives them: labels, annotations, a user of the cluster's choice,"
-                    + " volumes, containers and more. Default: nothing.")
+            "Customizes the pods with labels, annotations, a platform-assigned user, volumes, containers and other "
+                    + "pod fields. Default: none.")
     private PodTemplate podTemplate;
 
-    @JsonPropertyDescription("Whether the operator leaves everything as it is and only reports status. Default: false.")
+    @JsonPropertyDescription(
+            "Whether reconciliation is paused. While it is paused, the operator changes nothing and only updates the "
+                    + "status. Default: false.")
     @Default("false")
     private Boolean paused;
 }

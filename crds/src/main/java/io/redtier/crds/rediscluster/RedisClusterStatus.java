@@ -17,44 +17,45 @@ import lombok.Data;
 @Data
 public class RedisClusterStatus {
 
-    @JsonPropertyDescription("metadata.generation that this status describes.")
+    @JsonPropertyDescription("The metadata.generation that this status describes.")
     private Long observedGeneration;
 
-    @JsonPropertyDescription("One word for the state; the conditions hold the detail.")
+    @JsonPropertyDescription("One-word summary of the state. The conditions give the details.")
     private Phase phase;
 
-    @JsonPropertyDescription("Name of the pod that is the primary; empty while there is none, and in mode Cluster.")
+    @JsonPropertyDescription("Name of the primary pod. Empty while there is no primary, and in Cluster mode.")
     private String currentPrimary;
 
     @JsonPropertyDescription(
-            "Name of the pod that was the primary last; stays while there is none, so that its data is preferred.")
+            "Name of the pod that was most recently the primary. It is kept while there is no primary, so that the "
+                    + "operator prefers that pod's data.")
     private String lastPrimary;
 
     @JsonPropertyDescription(
-            "Address that lastPrimary had then: when sentinels name another one, somebody else has led since.")
+            "IP address that lastPrimary had as the primary. If the sentinels report a different address, another "
+                    + "Redis node has been the primary since then.")
     private String lastPrimaryIp;
 
-    @JsonPropertyDescription("What the operator is about to do to the topology, in order; empty when there is nothing.")
+    @JsonPropertyDescription(
+            "The topology changes that the operator plans to make, in order. Empty if none are planned.")
     private List<PlannedStep> plan;
 
-    @JsonPropertyDescription("The Redis nodes as last seen.")
+    @JsonPropertyDescription("The Redis nodes, as last observed.")
     private List<NodeStatus> nodes;
 
     @JsonPropertyDescription(
-            "Number of replicas that exist (pods in the role replica; the primary is not counted); in mode Cluster"
-                    + " those of shard 0.")
+            "Number of pods with the role replica, not counting the primary. In Cluster mode, the number for shard 0.")
     @StatusReplicas
     private Integer replicas;
 
     @JsonPropertyDescription(
-            "Number of replicas that are ready and in sync with the primary; in mode Cluster that of the shard that"
-                    + " has the fewest.")
+            "Number of replicas that are ready and in sync with the primary. In Cluster mode, the lowest number of any shard.")
     private Integer readyReplicas;
 
-    @JsonPropertyDescription("Number of primaries that are ready and own slots; in mode Cluster only.")
+    @JsonPropertyDescription("Number of primaries that are ready and own slots. Only in Cluster mode.")
     private Integer primaries;
 
-    @JsonPropertyDescription("Number of slots that a living primary owns, of 16384; in mode Cluster only.")
+    @JsonPropertyDescription("Number of the 16384 hash slots that are owned by a live primary. Only in Cluster mode.")
     private Integer slotsAssigned;
 
     @JsonPropertyDescription("Label selector of the pods counted by replicas, for autoscalers.")
@@ -67,45 +68,47 @@ public class RedisClusterStatus {
     @JsonPropertyDescription("Addresses for clients.")
     private EndpointsStatus endpoints;
 
-    @JsonPropertyDescription("Encryption of connections; missing where there is none.")
+    @JsonPropertyDescription("The TLS state. Absent if TLS is not used.")
     private TlsStatus tls;
 
-    @JsonPropertyDescription("The Secret with everything that a client needs to connect.")
+    @JsonPropertyDescription("The Secret with the connection details for clients.")
     private BindingStatus binding;
 
-    @JsonPropertyDescription("What the load of the last week would have needed.")
+    @JsonPropertyDescription("Sizing recommendation based on the load of the last week.")
     private SizingStatus sizing;
 
-    @JsonPropertyDescription("What spec.maintenanceWindow.autoMinorUpgrade has led to.")
+    @JsonPropertyDescription("State of the automatic upgrade enabled by spec.maintenanceWindow.autoMinorUpgrade.")
     private UpdateStatus update;
 
-    @JsonPropertyDescription("What spec.autoscaling has led to.")
+    @JsonPropertyDescription("The decisions of the autoscaler configured in spec.autoscaling.")
     private AutoscalingStatus autoscaling;
 
-    @JsonPropertyDescription("The last backup that could be restored.")
+    @JsonPropertyDescription("The most recent verified backup.")
     private LastBackupStatus lastBackup;
 
     @JsonPropertyDescription("The backup schedule that is in effect; absent while it is suspended or invalid.")
     private BackupScheduleStatus backupSchedule;
 
-    @JsonPropertyDescription("The backup that this RedisCluster began with, where spec.restoreFrom names one.")
+    @JsonPropertyDescription("The backup that this RedisCluster was restored from. Only with spec.restoreFrom.")
     private RestoredStatus restored;
 
     @JsonPropertyDescription(
-            "Entries of Secrets, as name/key, that spec.auth names since before Secrets had to allow it; they go on without.")
+            "Secret entries, as name/key, that spec.auth already referenced before the label redtier.io/use=allowed "
+                    + "was required. They keep working without the label.")
     private List<String> unlabelledPasswords;
 
     @JsonPropertyDescription(
-            "Conditions: Ready (a client that connects by the binding Secret can write now), Progressing, Degraded,"
-                    + " TopologyHealthy, ConfigurationApplied, NetworkIsolated; PodsSpread where there are copies or"
-                    + " sentinels: whether they are on more than one Kubernetes node; CertificatesValid with TLS;"
-                    + " BackupHealthy where there is a schedule; Restored with spec.restoreFrom; MaintenancePending with"
-                    + " spec.maintenanceWindow; AutoscalingActive with spec.autoscaling;"
-                    + " VersionUpdated with spec.maintenanceWindow.autoMinorUpgrade.")
+            "Conditions: Ready (a client that uses the binding Secret can write now), Progressing, Degraded, "
+                    + "TopologyHealthy, ConfigurationApplied and NetworkIsolated. Also present when they apply: PodsSpread "
+                    + "(with replicas or sentinels: whether the pods run on more than one Kubernetes node), CertificatesValid "
+                    + "(with TLS), BackupHealthy (with a backup schedule), Restored (with spec.restoreFrom), MaintenancePending"
+                    + " (with spec.maintenanceWindow), AutoscalingActive (with spec.autoscaling) and VersionUpdated (with "
+                    + "spec.maintenanceWindow.autoMinorUpgrade). "
+                    + "The API reference lists all conditions and their reasons.")
     private List<Condition> conditions;
 
     @JsonPropertyDescription(
-            "The whole messages of those conditions that have a short one, with the commands that help. They stay as"
-                    + " long as the condition says the same.")
+            "The full messages of conditions whose message was truncated, including commands for diagnosis and "
+                    + "repair. An entry is kept as long as its condition is unchanged.")
     private List<ConditionDetail> details;
 }

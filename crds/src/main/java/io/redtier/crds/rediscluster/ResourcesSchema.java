@@ -14,7 +14,7 @@ class ResourcesSchema {
 
     private static final String QUANTITIES =
             "self.all(r, type(self[r]) == int || (type(self[r]) == string && isQuantity(self[r])))";
-    private static final String MESSAGE = "write each as a quantity, for example cpu: 500m or memory: 1Gi";
+    private static final String MESSAGE = "each value must be a quantity, for example cpu: 500m or memory: 1Gi";
     private static final String NAMES =
             "self.all(r, r in ['cpu', 'memory', 'ephemeral-storage'] || r.startsWith('hugepages-') || r.contains('/'))";
     private static final String MEMORY =
@@ -23,7 +23,7 @@ class ResourcesSchema {
     private static final String CPU = "!('cpu' in self) || !isQuantity(string(self['cpu']))"
             + " || (sign(quantity(string(self['cpu']))) >= 0 && quantity(string(self['cpu'])).isLessThan(quantity('100')))";
 
-    @JsonPropertyDescription("Most that the container may use, by resource name, for example memory: 1Gi.")
+    @JsonPropertyDescription("Maximum resources that the container can use, by resource name, for example memory: 1Gi.")
     @Size(max = 16)
     @ValidationRule(value = QUANTITIES, message = MESSAGE)
     @ValidationRule(value = NAMES, message = ResourceAmounts.NAMES)
@@ -31,7 +31,7 @@ class ResourcesSchema {
     @ValidationRule(value = CPU, message = ResourceAmounts.CPU)
     public Map<String, Quantity> limits;
 
-    @JsonPropertyDescription("What is kept free for the container, by resource name, for example cpu: 500m.")
+    @JsonPropertyDescription("Resources reserved for the container, by resource name, for example cpu: 500m.")
     @Size(max = 16)
     @ValidationRule(value = QUANTITIES, message = MESSAGE)
     @ValidationRule(value = NAMES, message = ResourceAmounts.NAMES)

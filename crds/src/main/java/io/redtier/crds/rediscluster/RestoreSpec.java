@@ -12,24 +12,25 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.backup) != has(self.path) && has(self.path) == has(self.destination)",
-        message = "write backup: NAME for a RedisBackup of this namespace; or, where there is none any more, path and"
-                + " destination")
+        message =
+                "set backup to the name of a RedisBackup in this namespace; if the RedisBackup no longer exists, set path"
+                        + " and destination instead")
 @Data
 public class RestoreSpec {
 
-    @JsonPropertyDescription("Name of a RedisBackup of this namespace.")
+    @JsonPropertyDescription("Name of a RedisBackup in the same namespace.")
     @Size(min = 1, max = 63)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String backup;
 
-    @JsonPropertyDescription("Folder of a backup without a RedisBackup, such as shop/cache/cache-20261221-0300.")
+    @JsonPropertyDescription(
+            "Directory of a backup whose RedisBackup no longer exists, such as shop/cache/cache-20261221-0300.")
     @Size(min = 1, max = 512)
     @ValidationRule(
             value = "!self.startsWith('/') && !self.contains('..')",
-            message =
-                    "write the folder as status.path of the RedisBackup had it, such as shop/cache/cache-20261221-0300")
+            message = "use the directory from status.path of the RedisBackup, such as shop/cache/cache-20261221-0300")
     private String path;
 
-    @JsonPropertyDescription("Where that folder is.")
+    @JsonPropertyDescription("The storage location that contains path.")
     private BackupDestination destination;
 }

@@ -9,24 +9,24 @@ import lombok.Data;
 @Data
 public class RestoredStatus {
 
-    @JsonPropertyDescription("Folder of the backup.")
+    @JsonPropertyDescription("Directory of the backup.")
     private String path;
 
-    @JsonPropertyDescription("Number of its shards, with which the RedisCluster begins.")
+    @JsonPropertyDescription("Number of shards in the backup. The RedisCluster starts with this number of shards.")
     private Integer shards;
 
     @JsonPropertyDescription("Number of keys in the backup.")
     private Long keys;
 
     @JsonPropertyDescription(
-            "True if the backup is larger than the memory of the nodes, so that Redis evicts some of its keys.")
+            "True if the backup is larger than the memory of the Redis nodes, so that Redis evicts some of the restored keys.")
     private Boolean exceedsMemory;
 
     @JsonPropertyDescription(
-            "The number of shards that the data is still to be spread over as the last step of the restore, which"
-                    + " does not wait for the maintenance window. Absent when that step is done.")
+            "Number of shards across which the data still has to be rebalanced in the last step of the restore. This "
+                    + "step does not wait for the maintenance window. Absent when the step is complete.")
     private Integer pendingShards;
 
-    @JsonPropertyDescription("When all of it was loaded; missing until then.")
+    @JsonPropertyDescription("Time when the backup was completely loaded. Absent until then.")
     private String completedAt;
 }

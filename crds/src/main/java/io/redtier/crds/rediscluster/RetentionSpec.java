@@ -25,7 +25,7 @@ public class RetentionSpec {
     @Default("5")
     private Integer count;
 
-    @JsonPropertyDescription("Age from which they are deleted, such as 720h for 30 days. Default: none.")
+    @JsonPropertyDescription("Age at which backups are deleted, such as 720h for 30 days. Default: no age limit.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.POSITIVE, message = Durations.POSITIVE_MESSAGE)

@@ -13,29 +13,30 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.every) || !has(self.overlap) || duration(self.every) > duration(self.overlap)",
-        message = "every must be longer than overlap; write every: 720h and overlap: 1h",
+        message = "every must be longer than overlap; set for example every: 720h and overlap: 1h",
         fieldPath = ".every")
 @Data
 public class RotationSpec {
 
     @JsonPropertyDescription(
-            "How often they are replaced. Default: when the annotation redtier.io/rotate-passwords changes, and only then.")
+            "Interval between password rotations. Default: passwords are rotated only when the annotation "
+                    + "redtier.io/rotate-passwords changes.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1h') && duration(self) <= duration('8760h')",
-            message = "write a duration from 1h to 8760h (a year), such as 720h")
+            message = "use a duration from 1h to 8760h (a year), such as 720h")
     private String every;
 
     @JsonPropertyDescription(
-            "How long the previous password works beside the new one, for apps that have it still. Default: 1h.")
+            "How long the previous password remains valid after a rotation, for apps that still use it. Default: 1h.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
             value =
                     "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('5m') && duration(self) <= duration('720h')",
-            message = "write a duration from 5m, in which all pods have the new one, to 720h, such as 1h")
+            message = "use a duration from 5m (the time for all pods to receive the new password) to 720h, such as 1h")
     @Default("1h")
     private String overlap;
 }

@@ -18,17 +18,18 @@ public class SchedulingSpec {
 
     /** Told of {@code tolerations}. */
     public static final String TOLERATION_WORDS =
-            "write operator: Exists or Equal, and effect: NoSchedule, PreferNoSchedule or NoExecute, with these capitals";
+            "operator must be Exists or Equal, and effect must be NoSchedule, PreferNoSchedule or NoExecute; the "
+                    + "values are case-sensitive";
 
-    @JsonPropertyDescription("Spread over zones (topology.kubernetes.io/zone). Default: Preferred.")
+    @JsonPropertyDescription("Spreads the pods across zones (topology.kubernetes.io/zone). Default: Preferred.")
     @Default("{}")
     private SpreadSpec zone;
 
-    @JsonPropertyDescription("Spread over nodes (kubernetes.io/hostname). Default: Preferred.")
+    @JsonPropertyDescription("Spreads the pods across Kubernetes nodes (kubernetes.io/hostname). Default: Preferred.")
     @Default("{}")
     private SpreadSpec node;
 
-    @JsonPropertyDescription("Labels that a node must have. Default: none.")
+    @JsonPropertyDescription("Labels that a Kubernetes node must have to run the pods. Default: none.")
     @Size(max = 32)
     private Map<String, String> nodeSelector;
 

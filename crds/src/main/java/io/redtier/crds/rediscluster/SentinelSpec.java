@@ -17,33 +17,33 @@ import lombok.Data;
         value = "!has(self.quorum) || !has(self.replicas) || self.quorum <= self.replicas",
         message = "quorum must be at most replicas",
         messageExpression =
-                "'a quorum of %d can never be reached by %d sentinels; write %d, or raise replicas'.format([self.quorum, self.replicas, self.replicas / 2 + 1])",
+                "'a quorum of %d can never be reached by %d sentinels; set quorum: %d, or raise replicas'.format([self.quorum, self.replicas, self.replicas / 2 + 1])",
         fieldPath = ".quorum")
 @Data
 public class SentinelSpec {
 
     /** Told of {@code downAfter}. */
     public static final String DOWN_AFTER =
-            "write a duration from 100ms to 5m, such as 5s (m is minutes, ms milliseconds)";
+            "use a duration from 100ms to 5m, such as 5s (m is minutes, ms milliseconds)";
 
     /** Told of {@code failoverTimeout}. */
-    public static final String FAILOVER_TIMEOUT = "write a duration from 1s to 1h, such as 10s";
+    public static final String FAILOVER_TIMEOUT = "use a duration from 1s to 1h, such as 10s";
 
     @JsonPropertyDescription(
-            "Number of sentinel pods. An odd number is best: 3 survive the loss of one, 5 of two. Default: 3.")
+            "Number of sentinel pods. Use an odd number: 3 sentinels tolerate one failure, and 5 tolerate two. Default: 3.")
     @Min(1)
     @Max(9)
     @Default("3")
     private Integer replicas;
 
     @JsonPropertyDescription(
-            "Number of sentinels that must agree that the primary is down; at most replicas. Default: 2.")
+            "Number of sentinels that must agree that the primary is down. Must be at most replicas. Default: 2.")
     @Min(1)
     @Max(9)
     @Default("2")
     private Integer quorum;
 
-    @JsonPropertyDescription("Time without an answer after which a sentinel takes the primary for down. Default: 5s.")
+    @JsonPropertyDescription("Time without a response after which a sentinel considers the primary down. Default: 5s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
@@ -53,7 +53,7 @@ public class SentinelSpec {
     @Default("5s")
     private String downAfter;
 
-    @JsonPropertyDescription("Time after which an unfinished failover is tried again. Default: 10s.")
+    @JsonPropertyDescription("Time after which an incomplete failover is retried. Default: 10s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
@@ -63,7 +63,7 @@ public class SentinelSpec {
     @Default("10s")
     private String failoverTimeout;
 
-    @JsonPropertyDescription("Number of replicas that copy from the new primary at the same time. Default: 1.")
+    @JsonPropertyDescription("Number of replicas that resynchronize with the new primary at the same time. Default: 1.")
     @Min(1)
     @Max(16)
     @Default("1")

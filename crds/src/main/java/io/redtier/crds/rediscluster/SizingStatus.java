@@ -10,9 +10,9 @@ import lombok.Data;
 @Data
 public class SizingStatus {
 
-    @JsonPropertyDescription("What would have been enough, in the words of the spec.")
+    @JsonPropertyDescription("The spec values that would have been sufficient for the observed load.")
     private String advice;
 
-    @JsonPropertyDescription("The peaks of the last seven days, the latest last.")
+    @JsonPropertyDescription("Daily peaks of the last seven days, oldest first.")
     private List<PeakStatus> peaks;
 }

@@ -11,7 +11,8 @@ import lombok.Data;
 public class SpreadSpec {
 
     @JsonPropertyDescription(
-            "None, Preferred (apart where the scheduler can) or Required (apart, or the pod stays Pending). Default: Preferred.")
+            "None: the pods are not spread. Preferred: the scheduler spreads the pods where possible. Required: a pod"
+                    + " stays Pending if it cannot be spread. Default: Preferred.")
     @Default("Preferred")
     private Spread spread;
 }

@@ -11,31 +11,34 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.secretRef) || !has(self.certManager)",
-        message = "secretRef and certManager both name a certificate; remove one of them",
+        message = "secretRef and certManager are mutually exclusive; remove one of them",
         fieldPath = ".secretRef")
 @ValidationRule(
         value = "!has(self.clientCertificates) || self.clientCertificates != 'Required' || (!has(self.secretRef) &&"
                 + " !has(self.certManager))",
-        message = "Required needs certificates for clients, which come from the operator's own authority alone; write"
-                + " Optional, or remove secretRef and certManager",
+        message = "Required needs client certificates, which only the operator's CA issues; use Optional, or remove "
+                + "secretRef and certManager",
         fieldPath = ".clientCertificates")
 @Data
 public class TlsSpec {
 
-    @JsonPropertyDescription("Whether Redis speaks TLS, and nothing else. Default: true.")
+    @JsonPropertyDescription("Whether Redis uses TLS. With TLS, Redis accepts no plaintext connections. Default: true.")
     @Default("true")
     private Boolean enabled;
 
     @JsonPropertyDescription(
-            "A Secret with tls.crt, tls.key and ca.crt. The certificate names <name>.<namespace>.svc, with sentinels also"
-                    + " <name>-sentinel.<namespace>.svc. Default: the operator makes certificates and renews them.")
+            "A Secret with a user-provided certificate: tls.crt, tls.key and ca.crt. The certificate must be valid "
+                    + "for <name>.<namespace>.svc, and with sentinels also for <name>-sentinel.<namespace>.svc. Default: the "
+                    + "operator issues and renews certificates.")
     private SecretRef secretRef;
 
-    @JsonPropertyDescription("Asks cert-manager for the certificates. Default: the operator makes them.")
+    @JsonPropertyDescription(
+            "Requests the certificates from cert-manager. Default: the operator issues the certificates.")
     private CertManagerSpec certManager;
 
     @JsonPropertyDescription(
-            "Whether clients have to show a certificate, too: None; Optional: one that is shown has to be right; Required:"
-                    + " nobody gets in without the one in the binding Secret. Default: None.")
+            "Whether clients must present a certificate (mTLS). None: client certificates are not used. Optional: a "
+                    + "certificate is verified if the client presents one. Required: clients must present the certificate from "
+                    + "the binding Secret. Default: None.")
     private ClientCertificates clientCertificates;
 }

@@ -9,9 +9,11 @@ import lombok.Data;
 @Data
 public class TlsStatus {
 
-    @JsonPropertyDescription("Whether clients need TLS now. While a RedisCluster moves, the other way is refused.")
+    @JsonPropertyDescription(
+            "Whether clients must currently use TLS. While TLS is being enabled or disabled, connections of the other"
+                    + " type are rejected.")
     private Boolean enabled;
 
-    @JsonPropertyDescription("When the first of the certificates ends, such as 2027-03-21T10:00:00Z.")
+    @JsonPropertyDescription("Earliest expiry time of the certificates, such as 2027-03-21T10:00:00Z.")
     private String notAfter;
 }

@@ -9,22 +9,24 @@ import lombok.Data;
 @Data
 public class UpdateStatus {
 
-    @JsonPropertyDescription("Version that takes the place of spec.version, as long as that is what from says.")
+    @JsonPropertyDescription(
+            "The version that runs instead of spec.version, as long as spec.version equals the field from.")
     private String version;
 
-    @JsonPropertyDescription("spec.version when it was chosen.")
+    @JsonPropertyDescription("The value of spec.version when the upgrade was chosen.")
     private String from;
 
     @JsonPropertyDescription(
-            "Updating, Done, or TakenBack: pods did not serve with refused, and run with version again.")
+            "Updating, Done or TakenBack. TakenBack means that the upgrade was rolled back: the pods failed with the "
+                    + "version in the field refused, and run the version in the field version again.")
     private UpdatePhase phase;
 
-    @JsonPropertyDescription("The version that was in force before, as long as pods are being replaced.")
+    @JsonPropertyDescription("The version that ran before the upgrade. Present while pods are being replaced.")
     private String previous;
 
-    @JsonPropertyDescription("The version that was taken back.")
+    @JsonPropertyDescription("The version that was rolled back.")
     private String refused;
 
-    @JsonPropertyDescription("Why it was taken back.")
+    @JsonPropertyDescription("Why the upgrade was rolled back.")
     private String failure;
 }

@@ -15,68 +15,73 @@ public class UserSpec {
 
     /** Told of {@code keys}. */
     public static final String KEYS =
-            "write patterns without the ~ of Redis ACL, and with a * for the rest of the key, such as \"reports:*\"";
+            "omit the ~ prefix of Redis ACL rules, and use * to match the rest of the key, such as \"reports:*\"";
 
     /** Told of {@code channels}. */
     public static final String CHANNELS =
-            "write patterns without the & of Redis ACL, and with a * for the rest of the name, such as \"news:*\"";
+            "omit the & prefix of Redis ACL rules, and use * to match the rest of the channel name, such as \"news:*\"";
 
     private static final String COMMAND = "^[+-](@?[a-z0-9_.-]+)([|][a-z0-9_.:-]+)?$";
     private static final String PATTERN = "^[^[:space:][:cntrl:]]+$";
 
-    @JsonPropertyDescription("Name to log in with. Names that begin with redtier- are the operator's.")
+    @JsonPropertyDescription("The username. Names that start with redtier- are reserved for the operator.")
     @Required
     @Size(min = 1, max = 63)
     @ValidationRule(
             value = "self.matches('^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$')",
-            message = "a name has letters, digits and _ . - only and begins and ends with a letter or digit;"
-                    + " write for example reports")
+            message =
+                    "a username can contain only letters, digits and _ . - and must start and end with a letter or digit, for"
+                            + " example reports")
     @ValidationRule(
             value = "self != 'default'",
-            message = "the user default has all rights, its password is that of spec.auth.passwordSecretRef;"
-                    + " write another name, for example reports")
+            message =
+                    "the user default has all permissions and gets its password from spec.auth.passwordSecretRef; use another"
+                            + " name, for example reports")
     @ValidationRule(
             value = "!self.startsWith('redtier-')",
-            message = "names that begin with redtier- are kept for the users that the operator makes;"
-                    + " write another name, for example reports")
+            message =
+                    "names that start with redtier- are reserved for users that the operator creates; use another name, for "
+                            + "example reports")
     private String name;
 
-    @JsonPropertyDescription("The password.")
+    @JsonPropertyDescription("The Secret entry that contains the user's password.")
     @Required
     private SecretKeyRef passwordSecretRef;
 
     @JsonPropertyDescription(
-            "What the user may run, in order, as Redis ACL writes it: \"+get\" a command, \"+@read\" a category, \"+config|get\" a subcommand; the same with - takes it away again. See ACL CAT for the categories. At least one.")
+            "Commands that the user can run, as Redis ACL rules applied in order: \"+get\" allows a command, "
+                    + "\"+@read\" a category and \"+config|get\" a subcommand. The prefix - removes the permission. ACL CAT "
+                    + "lists the categories. At least one rule is required.")
     @Required
     @Size(min = 1, max = 128)
     @ValidationRule(
             value = "self.all(c, c.matches('" + COMMAND + "'))",
-            message = "write each command with + or - before it, for example \"+get\" or \"+@read\"",
-            messageExpression =
-                    "'not a rule about commands: ' + self.filter(c, !c.matches('" + COMMAND
-                            + "'))[0] + '; write each with + or - before it, in lower case, for example \"+get\" or \"+@read\"'")
+            message = "start each command rule with + or -, for example \"+get\" or \"+@read\"",
+            messageExpression = "'invalid command rule: ' + self.filter(c, !c.matches('" + COMMAND
+                    + "'))[0] + '; start each rule with + or - and use lower case, for example \"+get\" or \"+@read\"'")
     private List<@Size(max = 128) String> commands;
 
     @JsonPropertyDescription(
-            "Patterns of the keys that the user may touch, for example \"reports:*\"; \"%R~catalog:*\" only for reading. Default: none.")
+            "Patterns of the keys that the user can access, for example \"reports:*\", or \"%R~catalog:*\" for "
+                    + "read-only access. Default: none.")
     @Size(max = 100)
     @ValidationRule(
             value = "self.all(k, k.matches('" + PATTERN + "'))",
-            message = "a pattern of keys has no blanks and is not empty; write for example \"reports:*\"")
+            message = "a key pattern must not be empty or contain spaces; use a pattern such as \"reports:*\"")
     @ValidationRule(
             value = "self.all(k, !k.startsWith('%') || k.matches('^%(R|W|RW)~.+'))",
             message =
-                    "a pattern that begins with % is written %R~pattern to allow reading, %W~pattern to allow writing;"
-                            + " write for example \"%R~catalog:*\"")
+                    "a key pattern that starts with % must be %R~pattern for read access or %W~pattern for write access, for "
+                            + "example \"%R~catalog:*\"")
     @ValidationRule(value = "self.all(k, !k.startsWith('~') && !k.endsWith(':'))", message = UserSpec.KEYS)
     private List<@Size(max = 512) String> keys;
 
     @JsonPropertyDescription(
-            "Patterns of the pub/sub channels that the user may use, for example \"news:*\". Default: none.")
+            "Patterns of the pub/sub channels that the user can use, for example \"news:*\". Default: none.")
     @Size(max = 100)
     @ValidationRule(
             value = "self.all(c, c.matches('" + PATTERN + "'))",
-            message = "a pattern of channels has no blanks and is not empty; write for example \"news:*\"")
+            message = "a channel pattern must not be empty or contain spaces; use a pattern such as \"news:*\"")
     @ValidationRule(value = "self.all(c, !c.startsWith('&') && !c.endsWith(':'))", message = UserSpec.CHANNELS)
     private List<@Size(max = 512) String> channels;
 }

@@ -9,13 +9,13 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.pvc) != has(self.s3)",
-        message = "write one place: pvc: {claimName: backups}, or s3: {bucket: backups}")
+        message = "set exactly one destination: pvc: {claimName: backups}, or s3: {bucket: backups}")
 @Data
 public class BackupDestination {
 
-    @JsonPropertyDescription("A volume of this namespace.")
+    @JsonPropertyDescription("A PersistentVolumeClaim in the same namespace.")
     private PvcDestination pvc;
 
-    @JsonPropertyDescription("A bucket of Amazon S3, or of any storage that speaks its protocol.")
+    @JsonPropertyDescription("A bucket in Amazon S3 or in S3-compatible storage.")
     private S3Destination s3;
 }

@@ -13,7 +13,7 @@ import lombok.Data;
 @Data
 public class PvcDestination {
 
-    @JsonPropertyDescription("Name of a PersistentVolumeClaim in this namespace. It is yours: nothing here deletes it.")
+    @JsonPropertyDescription("Name of a PersistentVolumeClaim in the same namespace. Redtier never deletes the claim.")
     @Required
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)

@@ -14,28 +14,28 @@ import lombok.Data;
 @Data
 public class S3Destination {
 
-    @JsonPropertyDescription("Name of the bucket. It has to be there.")
+    @JsonPropertyDescription("Name of the bucket. The bucket must exist.")
     @Required
     @Size(min = 3, max = 63)
     @ValidationRule(
             value = "self.matches('^[a-z0-9][a-z0-9.-]*[a-z0-9]$')",
-            message = "write the name of the bucket alone, such as backups; folders go to prefix")
+            message = "use only the bucket name, such as backups; put directories in prefix")
     private String bucket;
 
-    @JsonPropertyDescription("Folder in the bucket, such as production/redis. Default: none.")
+    @JsonPropertyDescription("Directory in the bucket, such as production/redis. Default: none.")
     @Size(max = 256)
     @ValidationRule(
             value = "!self.startsWith('/') && !self.endsWith('/')",
-            message = "write the folder without / at its beginning and end, such as production/redis")
+            message = "use a directory without a leading or trailing /, such as production/redis")
     private String prefix;
 
     @JsonPropertyDescription(
-            "Address of a storage other than Amazon's, such as https://minio.storage.svc:9000. Default: Amazon's of the region.")
+            "URL of S3-compatible storage, such as https://minio.storage.svc:9000. Default: the Amazon S3 endpoint of"
+                    + " the region.")
     @Size(max = 512)
     @ValidationRule(
             value = "self.matches('^https?://[^/[:space:]]+/?$')",
-            message =
-                    "write the address with its scheme and without the bucket, such as https://minio.storage.svc:9000")
+            message = "use a URL with a scheme and without the bucket, such as https://minio.storage.svc:9000")
     private String endpoint;
 
     @JsonPropertyDescription("Region of the bucket. Default: us-east-1.")
@@ -44,12 +44,13 @@ public class S3Destination {
     private String region;
 
     @JsonPropertyDescription(
-            "Whether the bucket is a part of the path and not of the host name. Default: true where endpoint is given.")
+            "Whether to use path-style URLs, with the bucket in the path instead of the host name. Default: true if "
+                    + "endpoint is set.")
     private Boolean pathStyle;
 
     @JsonPropertyDescription(
-            "Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: what the cloud gives to pods, such as an"
-                    + " instance profile.")
+            "Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the credentials that the cloud "
+                    + "provides to pods, such as an instance profile.")
     private SecretRef secretRef;
 
     @JsonPropertyDescription(
@@ -62,6 +63,6 @@ public class S3Destination {
     private String serviceAccountName;
 
     @JsonPropertyDescription(
-            "Secret with the authority of the storage's certificate as ca.crt. Default: those that browsers trust.")
+            "Secret with the CA of the storage's certificate as ca.crt. Default: public CAs are trusted.")
     private SecretRef caSecretRef;
 }

@@ -63,7 +63,7 @@ class PolicyWarningsTest {
                 .satisfies(condition -> {
                     assertThat(condition.type()).isEqualTo("DoubtfulValues");
                     assertThat(condition.message())
-                            .startsWith("spec.limits.a.rate.window: write a duration of at least 100ms");
+                            .startsWith("spec.limits.a.rate.window: use a duration of at least 100ms");
                 });
     }
 

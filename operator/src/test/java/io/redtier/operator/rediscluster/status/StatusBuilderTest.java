@@ -170,7 +170,7 @@ class StatusBuilderTest {
         assertThat(status.getPhase()).isEqualTo(Phase.Ready);
         assertThat(condition(status, "DoubtfulValues")).isEqualTo("True CorrectTheSpec");
         assertThat(ClusterEvents.between(null, status, List.of())).anySatisfy(newEvent -> assertThat(newEvent.message())
-                .startsWith("spec.memory.maxMemory: write a size of at least 1Mi, such as 512Mi"));
+                .startsWith("spec.memory.maxMemory: use a size of at least 1Mi, such as 512Mi"));
     }
 
     @Test
