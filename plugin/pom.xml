@@ -8,7 +8,7 @@
   </parent>
   <artifactId>redtier-kubectl</artifactId>
   <name>Redtier plugin for kubectl</name>
-  <description>kubectl redtier: what RedisClusters and policies do, and what waits for whom</description>
+  <description>kubectl redtier: inspects and manages RedisClusters, CachePolicies and RateLimitPolicies</description>
 
   <dependencies>
     <dependency>

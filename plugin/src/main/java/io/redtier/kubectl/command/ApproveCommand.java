@@ -17,13 +17,17 @@ import picocli.CommandLine.Parameters;
 /** Approves a step. */
 @Command(
         name = "approve",
-        description = "Approves a step that may lose data. Without an ID it lists what can be approved.")
+        description = "Approves a step that may lose data. Without an ID, lists the pending approvals.")
 final class ApproveCommand extends ClusterCommand {
 
-    @Parameters(index = "0", paramLabel = "REDISCLUSTER", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "As status and this command list it.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "ID of the pending approval, as listed by this command and by status.")
     private String id;
 
     @Mixin
@@ -48,17 +52,20 @@ final class ApproveCommand extends ClusterCommand {
                 .findFirst()
                 .orElseThrow(() -> new PluginFailure(
                         ExitCode.NOT_FOUND,
-                        "nothing of the id '" + id
-                                + "' waits for approval, or not any more; see: kubectl redtier approve " + name));
-        consent.require(terminal, "Approve to " + approval.what() + "?");
+                        "no pending approval has the ID '" + id
+                                + "', or it is no longer valid; list the pending approvals with: kubectl redtier approve "
+                                + name));
+        consent.require(terminal, "Approve this step: " + approval.what() + "?");
         kubectl.annotate(Kind.RedisCluster, name, Approval.ANNOTATION, id);
-        terminal.out().println("approved; follow it: kubectl redtier status " + name + " -n " + kubectl.namespace());
+        terminal.out()
+                .println(
+                        "approved; check progress with: kubectl redtier status " + name + " -n " + kubectl.namespace());
         return ExitCode.OK;
     }
 
     private void list(Terminal terminal, List<Approval> approvals) {
         if (approvals.isEmpty()) {
-            terminal.say("nothing of " + name + " waits for approval");
+            terminal.say("RedisCluster " + name + " has no pending approvals");
         }
         Table table = new Table();
         approvals.forEach(one -> table.row(new Cell(one.id(), terminal.style()::strong), Cell.of(one.what())));

@@ -9,7 +9,7 @@ final class Consent {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean given;
 
     /** Returns if somebody has agreed. */
@@ -18,10 +18,12 @@ final class Consent {
             return;
         }
         if (!terminal.interactive()) {
-            throw new PluginFailure(ExitCode.USAGE, "nobody is here to be asked: " + question + " Add --yes to agree");
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "there is no terminal to ask for confirmation: " + question + " Add --yes to confirm");
         }
         if (!terminal.isConfirmed(question)) {
-            throw new PluginFailure(ExitCode.USAGE, "nothing was done");
+            throw new PluginFailure(ExitCode.USAGE, "not confirmed; nothing was changed");
         }
     }
 }

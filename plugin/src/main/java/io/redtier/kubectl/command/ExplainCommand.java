@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** Explains policies, and what they do. */
 @Command(
         name = "explain",
-        description = "Explains a policy, a key in Redis, or what sidecars do with a request.",
+        description = "Explains a policy, a Redis key, or how sidecars handle a request.",
         subcommands = {ExplainPolicyCommand.class, ExplainKeyCommand.class, ExplainRequestCommand.class})
 final class ExplainCommand implements Runnable {
 
@@ -17,6 +17,6 @@ final class ExplainCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "what is to be explained? Write policy, key or request");
+        throw new ParameterException(spec.commandLine(), "explain needs a subcommand: policy, key or request");
     }
 }

@@ -18,10 +18,11 @@ import picocli.CommandLine.Parameters;
 /** Explains a key in Redis. */
 @Command(
         name = "key",
-        description = "Shows which cache, lock, queue or limit a key in Redis belongs to. Exit code 4 if to none.")
+        description = "Shows which cache, lock, queue or limit a Redis key belongs"
+                + " to. Exits with 4 if no policy matches the key.")
 final class ExplainKeyCommand extends NamespacesCommand {
 
-    @Parameters(paramLabel = "KEY", description = "As Redis has it, such as 'catalog:products:{42}'.")
+    @Parameters(paramLabel = "KEY", description = "Full name of the Redis key, such as 'catalog:products:{42}'.")
     private String key;
 
     @Mixin
@@ -34,9 +35,9 @@ final class ExplainKeyCommand extends NamespacesCommand {
             throw new PluginFailure(
                     ExitCode.NOT_FOUND,
                     allNamespaces()
-                            ? "no policy has a key '" + key + "'"
-                            : "no policy in namespace " + kubectl.namespace() + " has a key '" + key
-                                    + "'; -A looks in all");
+                            ? "no policy matches the key '" + key + "'"
+                            : "no policy in namespace " + kubectl.namespace() + " matches the key '" + key
+                                    + "'; add -A to search all namespaces");
         }
         output.print(terminal, owners, owner -> tree(owner, terminal.style()));
         return ExitCode.OK;

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 /** Explains a policy. */
 @Command(
         name = "policy",
-        description = "Shows whom a policy is for, whether it is in force, and what it did in the last minute."
-                + " Exit code 3 if it is not in force.")
+        description = "Shows the workloads that a policy targets, whether it is in effect, and its"
+                + " activity in the last minute. Exits with 3 if the policy is not in effect.")
 final class ExplainPolicyCommand extends ClusterCommand {
 
     @Parameters(paramLabel = "POLICY", description = "Name of a CachePolicy or RateLimitPolicy.")
@@ -52,7 +52,7 @@ final class ExplainPolicyCommand extends ClusterCommand {
         policy.workloads().forEach(workload -> branches.add(Tree.leaf("for " + SafeText.of(workload))));
         branches.add(Tree.leaf("on " + SafeText.of(ClusterText.of(policy.redisCluster()))));
         if (policy.instances() != null) {
-            branches.add(Tree.leaf("run by " + SafeText.of(policy.instances()) + " instances"));
+            branches.add(Tree.leaf("applied by " + SafeText.of(policy.instances()) + " instances"));
         }
         policy.entries()
                 .forEach(entry -> branches.add(

@@ -23,32 +23,35 @@ import picocli.CommandLine.Parameters;
 /** Explains what becomes of a request. */
 @Command(
         name = "request",
-        description = "Shows which limits count a request, and what the response cache does with it.")
+        description = "Shows which rate limits apply to a request, and how the response cache handles it.")
 final class ExplainRequestCommand extends ClusterCommand {
 
-    @Parameters(index = "0", paramLabel = "METHOD", description = "Such as GET.")
+    @Parameters(index = "0", paramLabel = "METHOD", description = "HTTP method, such as GET.")
     private String method;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "With its query, such as '/api/products/7?full=true'.")
+    @Parameters(
+            index = "1",
+            paramLabel = "PATH",
+            description = "Request path with its query string, such as '/api/products/7?full=true'.")
     private String path;
 
     @Option(
             names = {"-H", "--header"},
             paramLabel = "HEADER",
-            description = "Such as 'X-User-Id: ann'; several by several options.")
+            description = "Request header, such as 'X-User-Id: ann'. Repeat the option for several headers.")
     private List<String> headers = new ArrayList<>();
 
     @Option(
             names = "--client",
             paramLabel = "ADDRESS",
             defaultValue = "192.0.2.1",
-            description = "Address of the client. Default: ${DEFAULT-VALUE}.")
+            description = "IP address of the client. Default: ${DEFAULT-VALUE}.")
     private String client;
 
     @Option(
             names = "--workload",
             paramLabel = "NAME",
-            description = "Default: all of the namespace that have policies.")
+            description = "Name of the workload. Default: all workloads in the namespace that have policies.")
     private String workload;
 
     @Mixin
@@ -57,10 +60,10 @@ final class ExplainRequestCommand extends ClusterCommand {
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
         if (!path.startsWith("/")) {
-            throw new PluginFailure(ExitCode.USAGE, "'" + path + "' is no path; write one that begins with '/'");
+            throw new PluginFailure(ExitCode.USAGE, "'" + path + "' is not a valid path; a path must start with '/'");
         }
         if (Network.address(client).isEmpty()) {
-            throw new PluginFailure(ExitCode.USAGE, "--client '" + client + "' is no IP address");
+            throw new PluginFailure(ExitCode.USAGE, "--client '" + client + "' is not a valid IP address");
         }
         MultiMap given = headers();
         List<RequestRules> rules = PublishedPolicies.read(kubectl).stream()
@@ -72,7 +75,7 @@ final class ExplainRequestCommand extends ClusterCommand {
             throw new PluginFailure(
                     ExitCode.NOT_FOUND,
                     (workload == null ? "no workload" : "no workload '" + workload + "'") + " in namespace "
-                            + kubectl.namespace() + " has policies in force");
+                            + kubectl.namespace() + " has policies in effect");
         }
         output.print(terminal, rules, one -> tree(one, terminal.style()));
         return ExitCode.OK;
@@ -82,7 +85,7 @@ final class ExplainRequestCommand extends ClusterCommand {
         try {
             return RequestRules.of(document, HttpMethod.valueOf(method.toUpperCase(Locale.ROOT)), path, given, client);
         } catch (IllegalArgumentException e) {
-            throw new PluginFailure(ExitCode.USAGE, "sidecars answer this request 400: " + e.getMessage());
+            throw new PluginFailure(ExitCode.USAGE, "sidecars reject this request with status 400: " + e.getMessage());
         }
     }
 
@@ -92,7 +95,7 @@ final class ExplainRequestCommand extends ClusterCommand {
             int colon = header.indexOf(':');
             if (colon < 1) {
                 throw new PluginFailure(
-                        ExitCode.USAGE, "'" + header + "' is no header; write one such as 'X-User-Id: ann'");
+                        ExitCode.USAGE, "'" + header + "' is not a valid header; use the form 'X-User-Id: ann'");
             }
             all.add(
                     header.substring(0, colon).strip(),
@@ -110,11 +113,11 @@ final class ExplainRequestCommand extends ClusterCommand {
                                 "counts " + SafeText.of(limit.subject()) + " at " + SafeText.of(limit.redisKey()),
                                 "by policy " + SafeText.of(limit.policy()))))));
         if (rules.limits().isEmpty()) {
-            branches.add(Tree.leaf("no limit counts it"));
+            branches.add(Tree.leaf("no rate limit applies to this request"));
         }
         branches.add(
                 rules.cache() == null
-                        ? Tree.leaf("no cache is for its path")
+                        ? Tree.leaf("no cache matches this path")
                         : new Tree(
                                 "cache "
                                         + style.strong(SafeText.of(rules.cache().name())) + ": "

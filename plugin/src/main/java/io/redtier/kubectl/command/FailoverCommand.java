@@ -18,16 +18,16 @@ import picocli.CommandLine.Parameters;
 /** Has a replica take the place of a primary. */
 @Command(
         name = "failover",
-        description = "Has a replica take the place of the primary. Writes wait for a moment; none is lost.")
+        description = "Promotes a replica to primary (switchover). Writes pause briefly; no write is lost.")
 final class FailoverCommand extends ClusterCommand {
 
     /** On a RedisCluster: the pod that is to hand over, and when that was asked for. */
     static final String ANNOTATION = "redtier.io/failover";
 
-    @Parameters(paramLabel = "REDISCLUSTER", description = "Its name.")
+    @Parameters(paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
 
-    @Option(names = "--shard", paramLabel = "NUMBER", description = "Of which shard; needed in mode Cluster.")
+    @Option(names = "--shard", paramLabel = "NUMBER", description = "Number of the shard. Required in Cluster mode.")
     private Integer shard;
 
     @Mixin
@@ -40,19 +40,22 @@ final class FailoverCommand extends ClusterCommand {
     int run(Kubectl kubectl, Terminal terminal) {
         ClusterSummary cluster = ClusterSummary.of(kubectl.get(Kind.RedisCluster, name));
         if ("Paused".equals(cluster.phase())) {
-            throw new PluginFailure(ExitCode.NOT_WELL, "the operator does nothing while spec.paused is true");
+            throw new PluginFailure(
+                    ExitCode.NOT_WELL, "cannot fail over while spec.paused is true; set it to false first");
         }
         Shard wanted = shard(cluster);
         Node primary = wanted.nodes().stream()
                 .filter(FailoverCommand::isPrimary)
                 .findFirst()
                 .orElseThrow(() -> new PluginFailure(
-                        ExitCode.NOT_WELL, "there is no primary; see: kubectl redtier status " + name));
+                        ExitCode.NOT_WELL,
+                        "there is no primary to fail over from; see: kubectl redtier status " + name));
         if (wanted.nodes().stream().noneMatch(node -> node.lagBytes() != null && !isPrimary(node))) {
             throw new PluginFailure(
-                    ExitCode.NOT_WELL, "no replica is in sync with " + primary.pod() + ", so none can take its place");
+                    ExitCode.NOT_WELL,
+                    "no replica is in sync with " + primary.pod() + ", so no replica can be promoted");
         }
-        consent.require(terminal, "Have a replica take the place of " + primary.pod() + "?");
+        consent.require(terminal, "Promote a replica to replace the primary " + primary.pod() + "?");
         kubectl.annotate(
                 Kind.RedisCluster,
                 name,
@@ -60,8 +63,9 @@ final class FailoverCommand extends ClusterCommand {
                 primary.pod() + "/" + Instant.now().getEpochSecond());
         String successor = patience.await(
                 () -> successor(kubectl, primary.pod()),
-                primary.pod() + " is still the primary; see what comes first: kubectl redtier status " + name);
-        terminal.out().println(successor + " is the primary now");
+                primary.pod() + " is still the primary; see what the operator is waiting for: kubectl redtier status "
+                        + name);
+        terminal.out().println(successor + " is now the primary");
         return ExitCode.OK;
     }
 
@@ -72,10 +76,10 @@ final class FailoverCommand extends ClusterCommand {
                 .orElseThrow(() -> new PluginFailure(
                         ExitCode.USAGE,
                         cluster.shards().isEmpty()
-                                ? name + " has no nodes yet"
+                                ? "RedisCluster " + name + " has no Redis nodes yet"
                                 : cluster.shards().get(0).number() == null
-                                        ? name + " has no shards; leave out --shard"
-                                        : name + " has shards; write --shard with one of 0 to "
+                                        ? "RedisCluster " + name + " has no shards; omit --shard"
+                                        : "RedisCluster " + name + " has shards; set --shard to a number from 0 to "
                                                 + (cluster.shards().stream()
                                                                 .filter(one -> one.number() != null)
                                                                 .count()

@@ -7,7 +7,7 @@ abstract class NamespacesCommand extends ClusterCommand {
 
     @Option(
             names = {"-A", "--all-namespaces"},
-            description = "All namespaces.")
+            description = "Search all namespaces.")
     private boolean all;
 
     @Override

@@ -17,7 +17,7 @@ final class OutputFormat {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "For programs: ${COMPLETION-CANDIDATES}.")
+            description = "Machine-readable output format: ${COMPLETION-CANDIDATES}.")
     private Format format;
 
     /** Forms for programs. */
@@ -55,7 +55,7 @@ final class OutputFormat {
         try {
             return mapper().writeValueAsString(result);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("records are always written", e);
+            throw new IllegalStateException("cannot serialize the output", e);
         }
     }
 

@@ -17,7 +17,8 @@ final class Patience {
             paramLabel = "TIME",
             defaultValue = "60s",
             converter = TargetOptions.Time.class,
-            description = "How long to wait until it is done; the request stands. Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait for completion. A timeout does not"
+                    + " cancel the request. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     /**

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 /** Empties caches. */
 @Command(
         name = "purge",
-        description =
-                "Empties a cache of a CachePolicy, or all of them: a second later nobody gets what was cached before.")
+        description = "Purges one or all caches of a CachePolicy. After one second, no"
+                + " client receives a value that was cached before the purge.")
 final class PurgeCommand extends ClusterCommand {
 
     /** On a CachePolicy: which caches are to be emptied, and when that was asked for. */
@@ -31,10 +31,14 @@ final class PurgeCommand extends ClusterCommand {
 
     private static final String NOT_EMPTIED = "CachesNotEmptied";
 
-    @Parameters(index = "0", paramLabel = "CACHEPOLICY", description = "Its name.")
+    @Parameters(index = "0", paramLabel = "CACHEPOLICY", description = "Name of the CachePolicy.")
     private String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "CACHE", description = "Default: all of the policy.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "CACHE",
+            description = "Name of the cache. Default: all caches of the policy.")
     private String cache;
 
     @Mixin
@@ -52,7 +56,7 @@ final class PurgeCommand extends ClusterCommand {
             throw Names.unknown("cache '" + cache + "' in CachePolicy " + name, cache, caches);
         }
         String what = cache == null ? "all caches of " + name : "the cache " + cache;
-        consent.require(terminal, "Empty " + what + "? All of it is loaded anew.");
+        consent.require(terminal, "Purge " + what + "? All values will be loaded again.");
         String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         String request = cache == null ? time : cache + "/" + time;
         kubectl.annotate(Kind.CachePolicy, name, ANNOTATION, request);
@@ -60,8 +64,8 @@ final class PurgeCommand extends ClusterCommand {
         boolean wasTroubled = trouble(policy).isPresent();
         List<String> emptied = patience.await(
                 () -> emptied(kubectl, request, wasTroubled),
-                "nobody has emptied " + what + " yet; see: kubectl redtier explain policy " + name);
-        terminal.out().println("emptied: " + String.join(", ", emptied));
+                "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name);
+        terminal.out().println("purged: " + String.join(", ", emptied));
         return ExitCode.OK;
     }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** All commands together. */
 @Command(
         name = "kubectl redtier",
-        description = "Shows what RedisClusters and policies do, and what waits for whom.",
+        description = "Inspects and manages RedisClusters, CachePolicies and RateLimitPolicies.",
         subcommands = {
             StatusCommand.class,
             ExplainCommand.class,
@@ -62,7 +62,7 @@ public final class RedtierCommand {
         command.getCommandSpec()
                 .addOption(CommandLine.Model.OptionSpec.builder("-h", "--help")
                         .usageHelp(true)
-                        .description("Show this text.")
+                        .description("Show this help.")
                         .build());
         command.getSubcommands().values().forEach(RedtierCommand::addHelp);
     }

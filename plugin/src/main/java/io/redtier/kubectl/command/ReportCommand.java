@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Writes a report for support. */
 @Command(
         name = "report",
-        description = "Writes a file with what support needs: resources, Events and logs, without secrets.")
+        description = "Writes a support bundle with resources, Events and logs. Secrets are redacted.")
 final class ReportCommand extends NamespacesCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
@@ -22,7 +22,7 @@ final class ReportCommand extends NamespacesCommand {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "A new tar.gz. Default: redtier-report-<time>.tar.gz.")
+            description = "The tar.gz file to create. Default: redtier-report-<time>.tar.gz.")
     private Path file;
 
     @Override

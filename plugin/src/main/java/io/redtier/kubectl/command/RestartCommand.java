@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 /** Restarts all pods. */
 @Command(
         name = "restart",
-        description = "Restarts all pods of a RedisCluster, one after the other, primaries after a failover.")
+        description = "Performs a rolling restart of a RedisCluster. Each primary restarts after a switchover.")
 final class RestartCommand extends ClusterCommand {
 
     /** That of {@code kubectl rollout restart}. */
     private static final String ANNOTATION = "kubectl.kubernetes.io/restartedAt";
 
-    @Parameters(paramLabel = "REDISCLUSTER", description = "Its name.")
+    @Parameters(paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
 
     @Mixin
@@ -31,7 +31,7 @@ final class RestartCommand extends ClusterCommand {
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
         JsonNode cluster = kubectl.get(Kind.RedisCluster, name);
-        consent.require(terminal, "Restart all pods of " + name + ", one after the other?");
+        consent.require(terminal, "Restart all pods of " + name + ", one at a time?");
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("spec")
                 .putObject("podTemplate")
@@ -46,8 +46,8 @@ final class RestartCommand extends ClusterCommand {
         }
         kubectl.run(List.of("patch", Kind.RedisCluster.resource(), name, "--type=merge", "--patch=" + change));
         terminal.out()
-                .println("the pods of " + name + " are restarted; follow it: kubectl redtier status " + name + " -n "
-                        + kubectl.namespace());
+                .println("rolling restart of " + name + " requested; check progress with: kubectl redtier status "
+                        + name + " -n " + kubectl.namespace());
         return ExitCode.OK;
     }
 }

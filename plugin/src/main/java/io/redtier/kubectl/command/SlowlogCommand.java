@@ -23,21 +23,21 @@ import picocli.CommandLine.Parameters;
 /** Shows slow commands. */
 @Command(
         name = "slowlog",
-        description = "Shows the commands that took long, of all nodes, the latest first. Needs the right to create"
-                + " pods/exec.")
+        description = "Shows the slow log of all Redis nodes, newest first."
+                + " Requires the permission to create pods/exec.")
 final class SlowlogCommand extends ClusterCommand {
 
     private static final int AT_ONCE = 8;
     private static final double MICROS_PER_MILLI = 1000;
 
-    @Parameters(paramLabel = "REDISCLUSTER", description = "Its name.")
+    @Parameters(paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
 
     @Option(
             names = "--last",
             paramLabel = "NUMBER",
             defaultValue = "20",
-            description = "How many to show. Default: ${DEFAULT-VALUE}.")
+            description = "Number of entries to show. Default: ${DEFAULT-VALUE}.")
     private int last;
 
     @Mixin
@@ -46,7 +46,7 @@ final class SlowlogCommand extends ClusterCommand {
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
         if (last < 1) {
-            throw new PluginFailure(ExitCode.USAGE, "--last " + last + " is below 1");
+            throw new PluginFailure(ExitCode.USAGE, "--last " + last + " is out of range; use 1 or more");
         }
         kubectl.get(Kind.RedisCluster, name);
         List<String> pods =
@@ -99,7 +99,7 @@ final class SlowlogCommand extends ClusterCommand {
         } catch (IllegalArgumentException e) {
             throw new PluginFailure(
                     ExitCode.FAILED,
-                    pod + ": " + (e.getMessage().isEmpty() ? "its Redis does not answer" : e.getMessage()));
+                    pod + ": " + (e.getMessage().isEmpty() ? "Redis does not respond" : e.getMessage()));
         }
     }
 

@@ -15,11 +15,15 @@ import picocli.CommandLine.Parameters;
 /** Shows RedisClusters. */
 @Command(
         name = "status",
-        description = "Shows RedisClusters: nodes, lag, slots, what the operator does next, and what waits for whom."
-                + " Exit code 3 if clients can't write to one, or one waits for you.")
+        description = "Shows RedisClusters: Redis nodes, replication lag, slots, the"
+                + " operator's next steps, and what blocks them. Exits with 3 if a"
+                + " RedisCluster does not accept writes or needs your action.")
 final class StatusCommand extends NamespacesCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "REDISCLUSTER", description = "Default: all of the namespace.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "REDISCLUSTER",
+            description = "Name of the RedisCluster. Default: all RedisClusters in the namespace.")
     private String name;
 
     @Mixin
@@ -28,7 +32,8 @@ final class StatusCommand extends NamespacesCommand {
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
         if (allNamespaces() && name != null) {
-            throw new PluginFailure(ExitCode.USAGE, "'" + name + "' is of one namespace; write -n instead of -A");
+            throw new PluginFailure(
+                    ExitCode.USAGE, "cannot look up '" + name + "' across all namespaces; use -n instead of -A");
         }
         List<JsonNode> found = name == null
                 ? kubectl.list(Kind.RedisCluster.resource())
@@ -38,7 +43,8 @@ final class StatusCommand extends NamespacesCommand {
             terminal.say(
                     allNamespaces()
                             ? "there is no RedisCluster"
-                            : "there is no RedisCluster in namespace " + kubectl.namespace() + "; -A looks in all");
+                            : "there is no RedisCluster in namespace " + kubectl.namespace()
+                                    + "; add -A to search all namespaces");
         }
         output.print(terminal, clusters, cluster -> StatusTree.of(cluster, terminal.style()));
         return clusters.stream().allMatch(ClusterSummary::isWell) ? ExitCode.OK : ExitCode.NOT_WELL;

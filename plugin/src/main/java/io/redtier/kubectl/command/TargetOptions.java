@@ -14,16 +14,19 @@ final class TargetOptions {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Default: that of the context.")
+            description = "Namespace to use. Default: the namespace of the context.")
     private String namespace;
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "Context of the kubeconfig. Default: the current one.")
+            description = "The kubeconfig context to use. Default: the current context.")
     private String context;
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Default: as for kubectl.")
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "Path of the kubeconfig file. Default: the same as for kubectl.")
     private Path kubeconfig;
 
     @Option(
@@ -31,7 +34,7 @@ final class TargetOptions {
             paramLabel = "TIME",
             defaultValue = "5s",
             converter = Time.class,
-            description = "Longest wait for an answer. Default: ${DEFAULT-VALUE}.")
+            description = "Timeout for each API server request. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     Target target(boolean allNamespaces) {
@@ -50,7 +53,7 @@ final class TargetOptions {
             } catch (IllegalArgumentException e) {
                 // The same answer as for times that are out of range.
             }
-            throw new TypeConversionException("'" + value + "' is no time; write one such as 10s or 1m");
+            throw new TypeConversionException("'" + value + "' is not a valid duration; use a value such as 10s or 1m");
         }
     }
 }

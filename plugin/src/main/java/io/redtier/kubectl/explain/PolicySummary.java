@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ClusterKind;
 import io.redtier.crds.ConditionDetail;
+import io.redtier.crds.policy.CacheStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.kubectl.status.StatusReader;
 import java.util.ArrayList;
@@ -76,15 +77,20 @@ public record PolicySummary(
     private static List<Entry> entries(PolicyStatus status) {
         return Stream.concat(
                         Optional.ofNullable(status.getCaches()).orElse(List.of()).stream()
-                                .map(cache -> new Entry(
-                                        cache.getName(),
-                                        cache.getHitRatePercent() + " % of " + cache.getReads() + " reads were hits, "
-                                                + cache.getLoads() + " loads")),
+                                .map(cache -> new Entry(cache.getName(), activity(cache))),
                         Optional.ofNullable(status.getLimits()).orElse(List.of()).stream()
                                 .map(limit -> new Entry(
                                         limit.getName(),
                                         limit.getAllowed() + " allowed, " + limit.getRejected() + " rejected")))
                 .toList();
+    }
+
+    /** A cache without reads has no hit rate. */
+    private static String activity(CacheStatus cache) {
+        String hits = cache.getHitRatePercent() == null
+                ? "no reads"
+                : cache.getHitRatePercent() + " % of " + cache.getReads() + " reads were hits";
+        return cache.getLoads() == null ? hits : hits + ", " + cache.getLoads() + " loads";
     }
 
     /** Accepted and Enforced are good when they are true; the others exist only while something is amiss. */

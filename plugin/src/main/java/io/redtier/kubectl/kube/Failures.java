@@ -32,29 +32,31 @@ final class Failures {
 
     /** @param said all lines; the last one has the reason, those before are attempts */
     static PluginFailure of(String said) {
-        String last =
-                said.strip().lines().reduce((first, second) -> second).orElse("kubectl failed and did not say why");
+        String last = said.strip()
+                .lines()
+                .reduce((first, second) -> second)
+                .orElse("kubectl failed without an error message");
         String line = last.length() <= LONGEST ? last : last.substring(0, LONGEST) + "...";
         if (UNKNOWN_KIND.stream().anyMatch(line::contains)) {
             return new PluginFailure(
                     ExitCode.FAILED,
-                    "this Kubernetes does not know Redtier's resources; install the chart, or choose another"
-                            + " --context");
+                    "Redtier's CRDs are not installed in this Kubernetes cluster;"
+                            + " install the Helm chart, or choose another --context");
         }
         if (line.contains(NO_CLUSTER)) {
             return new PluginFailure(
                     ExitCode.FAILED,
-                    "no API server at localhost:8080, which kubectl asks if the kubeconfig names no cluster; write"
-                            + " --kubeconfig or --context");
+                    "no API server at localhost:8080, which is kubectl's default when the"
+                            + " kubeconfig names no cluster; set --kubeconfig or --context");
         }
         if (SILENCE.stream().anyMatch(line::contains)) {
-            return new PluginFailure(ExitCode.FAILED, "the API server does not answer: " + withoutPrefix(line));
+            return new PluginFailure(ExitCode.FAILED, "the API server does not respond: " + withoutPrefix(line));
         }
         Matcher server = FROM_SERVER.matcher(line);
         if (server.matches()) {
             return switch (server.group(1) == null ? "" : server.group(1)) {
                 case "NotFound" -> new PluginFailure(ExitCode.NOT_FOUND, server.group(2));
-                case "Forbidden" -> new PluginFailure(ExitCode.FAILED, "no rights: " + server.group(2));
+                case "Forbidden" -> new PluginFailure(ExitCode.FAILED, "permission denied: " + server.group(2));
                 default -> new PluginFailure(ExitCode.FAILED, server.group(2));
             };
         }

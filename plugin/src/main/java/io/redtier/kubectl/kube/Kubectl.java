@@ -96,7 +96,8 @@ public final class Kubectl {
         try {
             return JSON.readTree(answer);
         } catch (JsonProcessingException e) {
-            throw new PluginFailure(ExitCode.FAILED, "kubectl " + arguments.get(0) + " printed no JSON");
+            throw new PluginFailure(
+                    ExitCode.FAILED, "the output of kubectl " + arguments.get(0) + " is not valid JSON");
         }
     }
 
@@ -133,7 +134,7 @@ public final class Kubectl {
         try {
             return run(new ProcessBuilder(command).start());
         } catch (IOException e) {
-            throw new PluginFailure(ExitCode.FAILED, "kubectl does not start: " + e.getMessage());
+            throw new PluginFailure(ExitCode.FAILED, "cannot start kubectl: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PluginFailure(ExitCode.FAILED, "interrupted");
@@ -148,7 +149,8 @@ public final class Kubectl {
             long patience = target.timeout().plus(MARGIN).toMillis();
             if (!process.waitFor(patience, TimeUnit.MILLISECONDS)) {
                 throw new PluginFailure(
-                        ExitCode.FAILED, "the API server does not answer in time; --request-timeout allows more");
+                        ExitCode.FAILED,
+                        "the API server does not respond in time; increase --request-timeout to wait longer");
             }
             if (process.exitValue() != 0) {
                 String said = err.join();

@@ -31,8 +31,8 @@ final class Collector {
 
     private Collector(Kubectl kubectl) {
         this.kubectl = kubectl;
-        this.report = new Report(new Redaction(KnownSecrets.of(
-                tryTo("Secrets, so they were found by their looks alone", () -> kubectl.list("secrets"), List.of()))));
+        this.report = new Report(new Redaction(KnownSecrets.of(tryTo(
+                "Secrets (secret values were redacted by pattern only)", () -> kubectl.list("secrets"), List.of()))));
     }
 
     static Report collect(Kubectl kubectl) {
@@ -59,7 +59,7 @@ final class Collector {
         add("persistentvolumeclaims", OF_CLUSTERS);
         List<JsonNode> pods = add("pods", OF_CLUSTERS);
         report.addYaml("events.yaml", tryTo("events", () -> events(pods), List.of()));
-        Stream.concat(pods.stream(), tryTo("pods of the operator", this::operators, List.<JsonNode>of()).stream())
+        Stream.concat(pods.stream(), tryTo("operator pods", this::operators, List.<JsonNode>of()).stream())
                 .forEach(this::addLogs);
         report.addText("versions.txt", tryTo("versions", () -> kubectl.run(List.of("version")), ""));
         report.addText("missing.txt", String.join("\n", problems) + "\n");

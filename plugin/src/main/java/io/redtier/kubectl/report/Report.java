@@ -36,7 +36,7 @@ final class Report {
         try {
             addText(file, YAML.writeValueAsString(objects));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("what was read can be written", e);
+            throw new IllegalStateException("cannot serialize the collected resources as YAML", e);
         }
     }
 

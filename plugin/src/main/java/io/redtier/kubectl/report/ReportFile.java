@@ -22,7 +22,8 @@ public final class ReportFile {
         String name = file.toAbsolutePath().getFileName().toString();
         if (!name.endsWith(SUFFIX)) {
             throw new PluginFailure(
-                    ExitCode.USAGE, "'" + file + "' is no name of a tar.gz; write one such as report.tar.gz");
+                    ExitCode.USAGE,
+                    "'" + file + "' is not the name of a tar.gz file; use a name such as report.tar.gz");
         }
         if (Files.exists(file)) {
             throw exists(file);
@@ -33,11 +34,11 @@ public final class ReportFile {
         } catch (FileAlreadyExistsException e) {
             throw exists(file);
         } catch (IOException e) {
-            throw new PluginFailure(ExitCode.FAILED, "can't write '" + file + "': " + e);
+            throw new PluginFailure(ExitCode.FAILED, "cannot write '" + file + "': " + e);
         }
     }
 
     private static PluginFailure exists(Path file) {
-        return new PluginFailure(ExitCode.USAGE, "'" + file + "' is there already; choose another name");
+        return new PluginFailure(ExitCode.USAGE, "'" + file + "' already exists; choose another file name");
     }
 }

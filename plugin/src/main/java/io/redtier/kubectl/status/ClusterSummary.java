@@ -82,7 +82,8 @@ public record ClusterSummary(
         return new Waiting(
                 "the operator",
                 "NotObserved",
-                "no operator has looked at it yet; whether one runs: kubectl get lease redtier-operator -A",
+                "the operator has not reconciled this RedisCluster yet; check that it"
+                        + " is running with: kubectl get lease redtier-operator -A",
                 List.of());
     }
 

@@ -21,7 +21,7 @@ public final class StatusReader {
             JsonNode status = object.path("status");
             return JSON.treeToValue(status.isObject() ? status : JSON.createObjectNode(), type);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("the status can't be read: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("cannot parse the status of the resource: " + e.getOriginalMessage(), e);
         }
     }
 }

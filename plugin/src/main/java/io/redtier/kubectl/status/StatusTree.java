@@ -54,7 +54,7 @@ public final class StatusTree {
                         cluster.mode(),
                         how.apply(phase),
                         cluster.version(),
-                        cluster.ready() ? null : style.bad("clients can't write"))
+                        cluster.ready() ? null : style.bad("not accepting writes"))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("  "));
     }
@@ -77,7 +77,7 @@ public final class StatusTree {
                                         : "  slots " + SafeText.of(shard.slots())),
                         nodes));
             } else if (cluster.shards().size() > 1) {
-                all.add(new Tree(style.doubtful("without a shard"), nodes));
+                all.add(new Tree(style.doubtful("not assigned to a shard"), nodes));
             } else {
                 all.addAll(nodes);
             }
@@ -111,7 +111,8 @@ public final class StatusTree {
                         List.of(Tree.leaf(style.strong("kubectl redtier approve " + cluster.name() + " " + approval.id()
                                 + " -n " + cluster.namespace())))))
                 .toList();
-        String head = (waiting.on().isEmpty() ? "beware" : "waits for " + waiting.on()) + " (" + waiting.reason() + ")";
+        String head =
+                (waiting.on().isEmpty() ? "warning" : "waits for " + waiting.on()) + " (" + waiting.reason() + ")";
         return new Tree(
                 (person ? style.bad(head) : style.doubtful(head)) + ": " + SafeText.of(waiting.message()), approvals);
     }

@@ -35,8 +35,9 @@ class BadInputMockTest {
         try (ApiServer server = ApiServer.start(ApiServerConfig.in(folder))) {
             Program kubectl = new Program(server.kubeconfig());
 
-            assertThat(failure(kubectl, 1, "status")).contains("does not know Redtier's resources; install the chart");
-            assertThat(failure(kubectl, 1, "status", "shop")).contains("does not know Redtier's resources");
+            assertThat(failure(kubectl, 1, "status"))
+                    .contains("Redtier's CRDs are not installed in this Kubernetes cluster; install the Helm chart");
+            assertThat(failure(kubectl, 1, "status", "shop")).contains("Redtier's CRDs are not installed");
         }
     }
 
@@ -48,9 +49,9 @@ class BadInputMockTest {
                 .isEqualTo("error: there is no context 'tset' in the kubeconfig; did you mean 'test'?");
         assertThat(failure(kubectl, 2, "statsu")).contains("did you mean 'status'?");
         assertThat(failure(kubectl, 2, "status", "-o", "jsno")).contains("[json, yaml]");
-        assertThat(failure(kubectl, 2, "status", "--request-timeout=soon")).contains("write one such as 10s");
-        assertThat(failure(kubectl, 2, "explain", "request", "GET", "api")).contains("write one that begins with '/'");
-        assertThat(kubectl.runAlone("explain").err()).contains("Write policy, key or request");
+        assertThat(failure(kubectl, 2, "status", "--request-timeout=soon")).contains("use a value such as 10s");
+        assertThat(failure(kubectl, 2, "explain", "request", "GET", "api")).contains("a path must start with '/'");
+        assertThat(kubectl.runAlone("explain").err()).contains("needs a subcommand: policy, key or request");
     }
 
     @Test
@@ -69,8 +70,8 @@ class BadInputMockTest {
             Program kubectl = at("http://127.0.0.1:" + server.getAddress().getPort());
 
             assertThat(failure(kubectl, 1, "status"))
-                    .isEqualTo("error: no rights: redisclusters.redtier.io is forbidden: User \"ann\" may not");
-            assertThat(failure(kubectl, 1, "restart", "shop", "--yes")).startsWith("error: no rights: ");
+                    .isEqualTo("error: permission denied: redisclusters.redtier.io is forbidden: User \"ann\" may not");
+            assertThat(failure(kubectl, 1, "restart", "shop", "--yes")).startsWith("error: permission denied: ");
         } finally {
             server.stop(0);
         }
@@ -82,7 +83,7 @@ class BadInputMockTest {
             long begun = System.nanoTime();
 
             assertThat(failure(at("http://127.0.0.1:" + silent.getLocalPort()), 1, "status", "--request-timeout=1s"))
-                    .contains("the API server does not answer");
+                    .contains("the API server does not respond");
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(20));
         }
     }

@@ -124,7 +124,8 @@ class CommandsMockTest {
         assertThat(kubectl.run("failover", "shop", "-n", "defualt", "--yes").err())
                 .isEqualTo("error: there is no namespace 'defualt'\n");
         assertThat(kubectl.run("status", "-n", "kube-system"))
-                .isEqualTo(new Result(0, "", "there is no RedisCluster in namespace kube-system; -A looks in all\n"));
+                .isEqualTo(new Result(
+                        0, "", "there is no RedisCluster in namespace kube-system; add -A to search all namespaces\n"));
     }
 
     @Test
@@ -144,13 +145,13 @@ class CommandsMockTest {
         operator.join();
         assertThat(result)
                 .isEqualTo(new Result(
-                        0, "shop-1 is the primary now\n", "Have a replica take the place of shop-0? [y/N] "));
+                        0, "shop-1 is now the primary\n", "Promote a replica to replace the primary shop-0? [y/N] "));
         assertThat(annotation("redtier.io/failover")).matches("shop-0/[0-9]{10}");
     }
 
     @Test
     void nothingHappensWithoutConsent() {
-        assertThat(kubectl.run("failover", "shop").err()).contains("Add --yes to agree");
+        assertThat(kubectl.run("failover", "shop").err()).contains("Add --yes to confirm");
         assertThat(kubectl.answering("").run("restart", "shop").exitCode()).isEqualTo(2);
         assertThat(annotation("redtier.io/failover")).isNull();
         assertThat(cluster().getSpec().getPodTemplate()).isNull();
@@ -215,7 +216,7 @@ class CommandsMockTest {
 
         assertThat(kubectl.run("purge", "catalog", "products", "--yes", "--timeout=3m")
                         .out())
-                .isEqualTo("emptied: products\n");
+                .isEqualTo("purged: products\n");
         operator.join();
         assertThat(kubectl.run("purge", "catalog", "product", "--yes").err())
                 .isEqualTo("error: there is no cache 'product' in CachePolicy catalog; did you mean 'products'?\n");
@@ -246,7 +247,7 @@ class CommandsMockTest {
         assertThat(kubectl.run("explain", "request", "post", "/api/orders", "-H", "X-User-Id: ann")
                         .out())
                 .contains("limit per-user: 100 per 1m, TokenBucket", "counts ann at rl:shop:")
-                .contains("no cache is for its path");
+                .contains("no cache matches this path");
         assertThat(kubectl.run("explain", "key", "none:{1}").exitCode()).isEqualTo(4);
     }
 

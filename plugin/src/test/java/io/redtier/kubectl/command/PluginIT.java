@@ -63,7 +63,7 @@ class PluginIT {
     @Test
     void aRestartMeetsTheRulesOfTheDefinition() {
         assertThat(kubectl.run("restart", "shop", "--yes").exitCode()).isZero();
-        assertThat(kubectl.run("status").out()).startsWith("default/shop  Standalone  Unknown  clients can't write");
+        assertThat(kubectl.run("status").out()).startsWith("default/shop  Standalone  Unknown  not accepting writes");
     }
 
     @Test
@@ -82,7 +82,7 @@ class PluginIT {
                         "report/logs/default/shop-0-redis.log")
                 .contains("the password is (removed), and this sentence is for support", "Ready to accept connections")
                 .doesNotContain("Kirschkuchen", "S2lyc2Noa3VjaGVu", "nobody guesses", "Zwetschgendatschi");
-        assertThat(kubectl.run("report", "--file", file.toString()).err()).contains("is there already");
+        assertThat(kubectl.run("report", "--file", file.toString()).err()).contains("already exists");
     }
 
     private static String unpacked(Path file) throws IOException {

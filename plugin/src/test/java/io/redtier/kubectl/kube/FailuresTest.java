@@ -15,9 +15,8 @@ class FailuresTest {
             """);
 
         assertThat(failure)
-                .hasMessage(
-                        "the API server does not answer: The connection to the server 127.0.0.1:1 was refused - did you"
-                                + " specify the right host or port?");
+                .hasMessage("the API server does not respond: The connection to the server"
+                        + " 127.0.0.1:1 was refused - did you specify the right host or port?");
         assertThat(failure.exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
@@ -26,7 +25,7 @@ class FailuresTest {
         PluginFailure failure = Failures.of(
                 "The connection to the server localhost:8080 was refused - did you specify the right host or port?");
 
-        assertThat(failure).hasMessageContaining("the kubeconfig names no cluster; write --kubeconfig or --context");
+        assertThat(failure).hasMessageContaining("the kubeconfig names no cluster; set --kubeconfig or --context");
         assertThat(failure.exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
@@ -34,11 +33,11 @@ class FailuresTest {
     void noRightsAndNoSuchThingAreToldApart() {
         assertThat(Failures.of(
                         "Error from server (Forbidden): pods is forbidden: User \"ann\" cannot list resource \"pods\""))
-                .hasMessage("no rights: pods is forbidden: User \"ann\" cannot list resource \"pods\"");
+                .hasMessage("permission denied: pods is forbidden: User \"ann\" cannot list resource \"pods\"");
         assertThat(Failures.of("Error from server (NotFound): redisclusters.redtier.io \"shpo\" not found")
                         .exitCode())
                 .isEqualTo(ExitCode.NOT_FOUND);
         assertThat(Failures.of("error: the server doesn't have a resource type \"redisclusters\""))
-                .hasMessageStartingWith("this Kubernetes does not know Redtier's resources");
+                .hasMessageStartingWith("Redtier's CRDs are not installed in this Kubernetes cluster");
     }
 }

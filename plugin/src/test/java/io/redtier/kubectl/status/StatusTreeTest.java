@@ -66,7 +66,7 @@ class StatusTreeTest {
                             │  └─ big-2  Replica  ready      3 MiB behind
                             ├─ shard 1  slots 8192-16383
                             │  └─ big-1  Primary  ready
-                            ├─ without a shard
+                            ├─ not assigned to a shard
                             │  └─ big-3  Unknown  not ready
                             ├─ next
                             │  └─ Restart big-2: it runs with an earlier template
@@ -75,7 +75,7 @@ class StatusTreeTest {
                             │  │  └─ kubectl redtier approve big 3f2a90c41d -n shop
                             │  └─ to give it slots:
                             │     └─ kubectl redtier approve big 00000000aa -n shop
-                            └─ beware (OneNode): all on one machine
+                            └─ warning (OneNode): all on one machine
                             """);
     }
 
@@ -112,7 +112,7 @@ class StatusTreeTest {
     void oneThatNobodyHasLookedAtWaitsForAnOperator() throws IOException {
         assertThat(draw("{metadata: {namespace: shop, name: new}, spec: {mode: Standalone}}"))
                 .startsWith(
-                        "shop/new  Standalone  Unknown  clients can't write\n└─ waits for the operator (NotObserved)");
+                        "shop/new  Standalone  Unknown  not accepting writes\n└─ waits for the operator (NotObserved)");
     }
 
     private static String draw(String yaml) throws IOException {
