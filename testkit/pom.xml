@@ -8,7 +8,7 @@
   </parent>
   <artifactId>redtier-testkit</artifactId>
   <name>Redtier test kit</name>
-  <description>The runtime library on a Redis in memory, for the tests of an app: no server, a clock that is moved by hand, outages at will</description>
+  <description>The runtime library on an in-memory Redis for application tests: no server, a manual clock and simulated outages</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>redtier-quarkus-deployment</artifactId>
   <name>Redtier Quarkus extension, build time</name>
-  <description>What the extension does while an application is built, tested or developed</description>
+  <description>Build steps and Dev Services of the Redtier Quarkus extension</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>redtier-quarkus</artifactId>
   <name>Redtier Quarkus extension</name>
-  <description>Caches, locks and rate limits by the policies of Redtier, for Quarkus</description>
+  <description>Caches, locks and rate limits for Quarkus, configured by Redtier policies</description>
 
   <dependencies>
     <dependency>

@@ -6,8 +6,8 @@ public final class BatchFailedException extends RuntimeException {
 
     BatchFailedException(Batches.Progress<?> progress, Exception cause) {
         super(
-                "batch " + (progress.batches() + 1) + " failed, after " + progress.rows() + " rows up to cursor "
-                        + progress.cursor() + "; go on there with startAfter: " + cause,
+                "batch " + (progress.batches() + 1) + " failed after " + progress.rows() + " rows, up to cursor "
+                        + progress.cursor() + "; pass this cursor to startAfter to resume: " + cause,
                 cause);
         this.progress = progress;
     }

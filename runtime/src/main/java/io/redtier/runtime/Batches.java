@@ -106,9 +106,9 @@ public final class Batches<T, C> {
 
     private static <C> C past(C cursor, C next) {
         if (next == null || next.equals(cursor)) {
-            throw new IllegalStateException(
-                    "the last row of a batch has the cursor " + next
-                            + ", like the batch before; let the reader return rows after its cursor, in the order of a unique key");
+            throw new IllegalStateException("the batch ends at the same cursor " + next
+                    + " as the previous batch; the reader must return the rows"
+                    + " after its cursor, ordered by a unique key");
         }
         return next;
     }
@@ -116,7 +116,7 @@ public final class Batches<T, C> {
     /** How many rows make a batch, 1 to 100000; default 1000. */
     public Batches<T, C> size(int rows) {
         if (rows < 1 || rows > LARGEST) {
-            throw new IllegalArgumentException("size " + rows + " is out of range; give 1 to " + LARGEST);
+            throw new IllegalArgumentException("batch size " + rows + " is out of range; use 1 to " + LARGEST);
         }
         return new Batches<>(reader, following, start, rows, pause, listener);
     }
@@ -124,7 +124,7 @@ public final class Batches<T, C> {
     /** How long to wait between two batches; default 0. */
     public Batches<T, C> pause(Duration time) {
         if (time == null || time.isNegative()) {
-            throw new IllegalArgumentException("pause " + time + " is out of range; give 0 or more");
+            throw new IllegalArgumentException("pause " + time + " is out of range; use 0 or more");
         }
         return new Batches<>(reader, following, start, size, time, listener);
     }
@@ -153,7 +153,8 @@ public final class Batches<T, C> {
             while (true) {
                 List<T> rows = reader.read(progress.cursor(), size);
                 if (rows == null) {
-                    throw new IllegalStateException("the reader returned null; return an empty list at the end");
+                    throw new IllegalStateException(
+                            "the batch reader returned null; return an empty list when there are no more rows");
                 }
                 if (rows.isEmpty()) {
                     return progress;

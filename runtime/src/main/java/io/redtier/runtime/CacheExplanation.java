@@ -39,7 +39,7 @@ public record CacheExplanation(
         /** In Redis. */
         REDIS("in Redis"),
         /** Nowhere: the next read loads it. */
-        NOWHERE("nowhere, so the next read loads it"),
+        NOWHERE("not cached, so the next read loads it"),
         /** Redis does not answer, and this process has nothing. */
         UNKNOWN("unknown");
 
@@ -59,9 +59,9 @@ public record CacheExplanation(
                 .append(redisKey)
                 .append(slot == null ? "" : ", slot " + slot)
                 .append("): ");
-        text.append(where.text).append(absent ? ", as \"no such thing\"" : "");
-        append(text, ", for ", ttl);
-        append(text, ", a read loads it again in ", nextRefresh);
+        text.append(where.text).append(absent ? ", as \"not found\"" : "");
+        append(text, ", expires in ", ttl);
+        append(text, ", refreshed by a read in ", nextRefresh);
         append(text, ", being loaded for up to ", loading);
         text.append(unavailable == null ? "" : " (" + unavailable + ")");
         text.append(policy.suspended() ? "; suspended, so every read loads it" : "");

@@ -7,7 +7,8 @@ public final class JobLostException extends RuntimeException {
      * @param id    of the job
      */
     public JobLostException(String queue, String id) {
-        super("job \"" + id + "\" of queue \"" + queue + "\" is no longer this worker's: it was silent for longer than"
-                + " visibilityTimeout; call progress or extend more often, or raise visibilityTimeout");
+        super("this worker lost job \"" + id + "\" of queue \"" + queue
+                + "\" because it sent no heartbeat within visibilityTimeout; call"
+                + " progress or extend more often, or increase visibilityTimeout");
     }
 }

@@ -21,15 +21,14 @@ public record LimitExplanation(Decision.Limit now, String redisKey, Integer slot
         text.append(now.subject()).append(" (").append(redisKey);
         text.append(slot == null ? "" : ", slot " + slot).append("): ");
         boolean counts = !degraded || policy.onRedisFailure() == LimitEntry.OnRedisFailure.LocalShare;
-        text.append(
-                counts ? now.remaining() + " of " + policy.rate().capacity() + " left" : "what is left is not known");
-        append(text, ", all of it in ", now.resetAfter());
+        text.append(counts ? now.remaining() + " of " + policy.rate().capacity() + " left" : "remaining quota unknown");
+        append(text, ", resets in ", now.resetAfter());
         append(text, ", the next request is rejected for ", now.retryAfter());
         append(text, ", the next request waits ", now.delay());
         if (degraded) {
-            text.append(", without Redis, as onRedisFailure ")
+            text.append(", decided without Redis (onRedisFailure ")
                     .append(policy.onRedisFailure())
-                    .append(" says");
+                    .append(")");
         }
         text.append("; policy ").append(policy.policy()).append(", ").append(policy.algorithm());
         text.append(' ').append(policy.rate().limit()).append(" per ");

@@ -23,7 +23,7 @@ public record LockExplanation(
     @Override
     public String toString() {
         return "lock " + lock + ", key " + key + " (" + redisKey + (slot == null ? "" : ", slot " + slot) + "): "
-                + (leaseLeft == null ? "free" : "held, for " + Durations.format(leaseLeft) + " if not renewed")
+                + (leaseLeft == null ? "free" : "held, expires in " + Durations.format(leaseLeft) + " unless renewed")
                 + (lastToken == 0 ? "" : ", last fencing token " + lastToken)
                 + "; policy " + policy.policy() + ", lease " + Durations.format(policy.lease()) + ", on "
                 + policy.cluster();

@@ -9,8 +9,8 @@ public final class LockNotReplicatedException extends RuntimeException {
      * @param required {@code minReplicasAcked} of the policy
      */
     public LockNotReplicatedException(String lock, String key, long acked, int required) {
-        super("lock \"" + lock + "\" of key \"" + key + "\" reached " + acked + " of the " + required
-                + " replicas that its minReplicasAcked asks for, so it was given back; try again later, and look"
-                + " whether the replicas of the RedisCluster are up if it stays so");
+        super("lock \"" + lock + "\" of key \"" + key + "\" was released because it reached only " + acked + " of the "
+                + required + " replicas that minReplicasAcked requires; try again later, and if the problem"
+                + " persists, check that the replicas of the RedisCluster are running");
     }
 }

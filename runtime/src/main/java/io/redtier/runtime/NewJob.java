@@ -18,7 +18,7 @@ public record NewJob<T>(String id, T payload, Duration delay) {
 
     public NewJob {
         if (payload == null) {
-            throw new IllegalArgumentException("the payload of a job is null; give an object");
+            throw new IllegalArgumentException("the payload of a job must not be null");
         }
         if (id == null || id.isEmpty() || id.length() > LONGEST_ID) {
             throw new IllegalArgumentException("the id of a job must have 1 to " + LONGEST_ID + " characters, not "
@@ -26,7 +26,7 @@ public record NewJob<T>(String id, T payload, Duration delay) {
         }
         if (delay == null || delay.isNegative() || delay.compareTo(LONGEST_DELAY) > 0) {
             throw new IllegalArgumentException(
-                    "the delay " + delay + " of a job is out of range; give 0 to " + LONGEST_DELAY.toDays() + " days");
+                    "the delay " + delay + " of a job is out of range; use 0 to " + LONGEST_DELAY.toDays() + " days");
         }
     }
 

@@ -49,7 +49,7 @@ final class RedtierSettings {
     /** @throws IllegalArgumentException if a setting is out of its range */
     static void check(boolean within, String setting, String range) {
         if (!within) {
-            throw new IllegalArgumentException(setting + " is out of range; give " + range);
+            throw new IllegalArgumentException(setting + " is out of range; use " + range);
         }
     }
 

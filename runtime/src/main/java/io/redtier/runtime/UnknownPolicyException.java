@@ -13,7 +13,7 @@ public final class UnknownPolicyException extends RuntimeException {
     public UnknownPolicyException(String kind, String name, Collection<String> known) {
         super("the policy document has no " + kind + " \"" + name + "\"; "
                 + (known.isEmpty()
-                        ? "it has none, so is a policy for this workload applied and accepted?"
-                        : "it has " + new TreeSet<>(known)));
+                        ? "none are defined, so check that a policy for this workload is applied and accepted"
+                        : "it defines " + new TreeSet<>(known)));
     }
 }

@@ -7,8 +7,8 @@ public final class WriteBehindFullException extends RuntimeException {
      * @param most  {@code maxPending} of its policy
      */
     public WriteBehindFullException(String cache, long most) {
-        super("cache \"" + cache + "\" has as many changes waiting to be written as its maxPending (" + most
-                + ") allows for this key's partition, so this one was not taken; try again later, and see that a process"
-                + " calls flushWith and that its writer keeps up");
+        super("cache \"" + cache + "\" rejected the change because the pending changes in this key's"
+                + " partition have reached the limit set by maxPending (" + most
+                + "); try again later, and check that a process calls flushWith and that its writer keeps up");
     }
 }

@@ -68,8 +68,8 @@ class BatchesTest {
                     seen.addAll(rows);
                 }));
         assertThat(failure)
-                .hasMessage("batch 2 failed, after 1000 rows up to cursor 1000; go on there with startAfter:"
-                        + " java.io.IOException: disk full");
+                .hasMessage("batch 2 failed after 1000 rows, up to cursor 1000; pass this cursor"
+                        + " to startAfter to resume: java.io.IOException: disk full");
         batches.startAfter((Integer) failure.progress().cursor()).forEach(seen::addAll);
         assertThat(seen).isEqualTo(ROWS);
     }
@@ -80,17 +80,17 @@ class BatchesTest {
                         .size(10)
                         .forEach(rows -> {}))
                 .isInstanceOf(BatchFailedException.class)
-                .hasMessageContaining("the last row of a batch has the cursor 10, like the batch before");
+                .hasMessageContaining("the batch ends at the same cursor 10 as the previous batch");
         assertThatThrownBy(() -> Batches.<Integer>byPage((skip, count) -> null).forEach(rows -> {}))
-                .hasMessageContaining("return an empty list at the end");
+                .hasMessageContaining("return an empty list when there are no more rows");
     }
 
     @Test
     void refusesWhatIsOutOfRange() {
         Batches<Integer, Integer> batches = Batches.byCursor(BatchesTest::after, row -> row);
-        assertThatThrownBy(() -> batches.size(0)).hasMessage("size 0 is out of range; give 1 to 100000");
+        assertThatThrownBy(() -> batches.size(0)).hasMessage("batch size 0 is out of range; use 1 to 100000");
         assertThatThrownBy(() -> batches.pause(Duration.ofMillis(-1)))
-                .hasMessage("pause PT-0.001S is out of range; give 0 or more");
+                .hasMessage("pause PT-0.001S is out of range; use 0 or more");
     }
 
     @Test

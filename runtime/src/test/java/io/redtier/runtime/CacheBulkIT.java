@@ -129,7 +129,7 @@ class CacheBulkIT {
                     .hasMessage("the bulk loader of cache \"products\" failed for 2 keys: no database");
             assertThatThrownBy(() -> products.getAll(List.of("1"), keys -> null))
                     .isInstanceOf(CacheLoadException.class)
-                    .hasMessageContaining("it returned null; return a map without the keys");
+                    .hasMessageContaining("the bulk loader returned null; return a map, and omit the keys");
             assertThatThrownBy(() -> products.getAll(List.of("1", ""), this::load))
                     .hasMessage("key of cache \"products\" must have 1 to 1024 characters, not 0");
             assertThatThrownBy(() -> products.putAll(Map.of("1", "x", "k".repeat(1025), "y")))

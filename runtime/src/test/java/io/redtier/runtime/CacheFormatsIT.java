@@ -69,7 +69,8 @@ class CacheFormatsIT {
                     .isEqualTo(new Lookup<>(null, Source.HIT));
             assertThatThrownBy(() -> products.getField("42", "tags", Long.class, key -> null))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith("field \"tags\" of cache \"products\" cannot be read as asked: ");
+                    .hasMessageStartingWith(
+                            "field \"tags\" of cache \"products\" cannot be read as the requested type: ");
 
             assertThat(products.getField("none", "name", String.class, key -> null)
                             .source())
@@ -117,8 +118,8 @@ class CacheFormatsIT {
                 Jedis redis = REDIS.server().connect()) {
             assertThatThrownBy(() -> redtier.cache("products", String.class).put("42", "lamp"))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("cache \"products\" cannot write a value of this type as JSON: it has no fields, which"
-                            + " storage.format Hash needs; use storage.format Json");
+                    .hasMessage("cache \"products\" cannot serialize a value of this type as JSON: the value has no"
+                            + " fields, which storage.format Hash requires; use storage.format Json");
             Cache<Product> products = redtier.cache("products", Product.class);
             Product large = new Product("x".repeat(2_000), 1, List.of());
             products.put("42", LAMP);

@@ -100,7 +100,7 @@ class CacheWritesIT {
             Cache<Broken> products = redtier.cache("products", Broken.class);
             assertThatThrownBy(() -> products.put("42", new Broken("42"), (key, value) -> written.set(true)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith("cache \"products\" cannot write a value of this type as JSON: ");
+                    .hasMessageStartingWith("cache \"products\" cannot serialize a value of this type as JSON: ");
             assertThat(written).isFalse();
             assertThat(redis.keys("catalog:products*")).isEmpty();
         }

@@ -49,7 +49,8 @@ class ExplainIT {
                 CacheExplanation during = products.explain(key);
                 assertThat(during.where()).isEqualTo(Where.NOWHERE);
                 assertThat(during.loading()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(10));
-                assertThat(during.toString()).contains("nowhere, so the next read loads it, being loaded for up to ");
+                assertThat(during.toString())
+                        .contains("not cached, so the next read loads it, being loaded for up to ");
                 return Map.of("cents", 100);
             });
 
@@ -65,8 +66,8 @@ class ExplainIT {
             assertThat(found.slot()).isNull();
             assertThat(found.redisKey()).isEqualTo("catalog:products:{42}");
             assertThat(found.toString())
-                    .matches("cache products, key 42 \\(catalog:products:\\{42}\\): in Redis, for " + AN_HOUR
-                            + ", a read loads it again in (55m|54m\\S*); policy shop/catalog, RefreshAhead, ttl 1h, on"
+                    .matches("cache products, key 42 \\(catalog:products:\\{42}\\): in Redis, expires in " + AN_HOUR
+                            + ", refreshed by a read in (55m|54m\\S*); policy shop/catalog, RefreshAhead, ttl 1h, on"
                             + " shop/shop");
 
             products.get("none", key -> null);
@@ -74,7 +75,7 @@ class ExplainIT {
             assertThat(none.absent()).isTrue();
             assertThat(none.ttl()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
             assertThat(none.nextRefresh()).isNull();
-            assertThat(none.toString()).contains("in Redis, as \"no such thing\", for ");
+            assertThat(none.toString()).contains("in Redis, as \"not found\", expires in ");
 
             products.invalidateAll();
             assertThat(products.explain("42").where()).isEqualTo(Where.NOWHERE);
@@ -126,7 +127,7 @@ class ExplainIT {
             assertThat(told[0].now().remaining()).isZero();
             assertThat(told[0].redisKey()).startsWith("rl:shop:catalog-limits:per-user:{bob}:");
             assertThat(told[0].toString())
-                    .matches("limit per-user, subject bob \\(rl:\\S+\\): 0 of 3 left, all of it in " + AN_HOUR
+                    .matches("limit per-user, subject bob \\(rl:\\S+\\): 0 of 3 left, resets in " + AN_HOUR
                             + ", the next request is rejected for " + AN_HOUR
                             + "; policy shop/catalog-limits, FixedWindow 3 per 1h, on shop/shop");
             limiter.check("slow", "bob", 1);
@@ -142,7 +143,7 @@ class ExplainIT {
                             assertThat(held.leaseLeft()).isPositive();
                             assertThat(held.lastToken())
                                     .isEqualTo(handle.fencingToken().orElseThrow());
-                            assertThat(held.toString()).contains("held, for ");
+                            assertThat(held.toString()).contains("held, expires in ");
                         }))
                         .filteredOn(line -> !line.contains("\"6000\""))
                         .hasSize(1);

@@ -160,7 +160,7 @@ class LockIT {
             assertThatThrownBy(() -> payment.tryAcquire("8")).isInstanceOf(RedisUnavailableException.class);
             held.close();
             assertThatThrownBy(() -> redtier.lock("refund").tryAcquire("7"))
-                    .hasMessage("the policy document has no lock \"refund\"; it has [payment]");
+                    .hasMessage("the policy document has no lock \"refund\"; it defines [payment]");
         }
     }
 
@@ -287,7 +287,8 @@ class LockIT {
                 Instances.awaitConnected(hasty);
                 assertThatThrownBy(() -> hasty.lock("two").acquire("7"))
                         .isInstanceOf(LockNotReplicatedException.class)
-                        .hasMessageStartingWith("lock \"two\" of key \"7\" reached 1 of the 2 replicas");
+                        .hasMessageStartingWith(
+                                "lock \"two\" of key \"7\" was released because it reached only 1 of the 2 replicas");
                 assertThat(redis.exists("catalog:lock:two:{7}"))
                         .as("it was given back")
                         .isFalse();

@@ -149,8 +149,8 @@ class PolicyChangeIT {
             Lock payment = redtier.lock("payment");
             assertThat(products.get("42", key -> "lamp").source()).isEqualTo(Source.BYPASS);
             assertThatThrownBy(() -> payment.tryAcquire("7"))
-                    .hasMessage("the policy document has no lock \"payment\"; it has none, so is a policy for this"
-                            + " workload applied and accepted?");
+                    .hasMessage("the policy document has no lock \"payment\"; none are defined, so"
+                            + " check that a policy for this workload is applied and accepted");
 
             write(PolicyDocuments.write(full.withGeneration(3)));
             awaitGeneration(redtier, 3);
@@ -235,7 +235,7 @@ class PolicyChangeIT {
                             redtier.health().lastDocumentError())
                     .get()
                     .asString()
-                    .contains("generation 1 is in force already with other content"));
+                    .contains("generation 1 is already in effect with different content"));
         }
     }
 

@@ -249,9 +249,9 @@ class RateLimiterIT {
             assertThat(limiter.check("closed", "erin", 1).allowed()).isFalse();
             assertThat(limiter.check("closed", "erin", 1).degraded()).isTrue();
             assertThatThrownBy(() -> limiter.check("other", "erin", 1))
-                    .hasMessage("the policy document has no limit \"other\"; it has [closed, open]");
+                    .hasMessage("the policy document has no limit \"other\"; it defines [closed, open]");
             assertThatThrownBy(() -> limiter.check("open", "erin", -1))
-                    .hasMessage("cost -1 of limit \"open\" is below 1; give 1 or more");
+                    .hasMessage("cost -1 of limit \"open\" is out of range; use 1 or more");
         }
     }
 }

@@ -93,7 +93,7 @@ class RedisDataIT {
         redis.counter("no-feed").add(1);
         assertThatThrownBy(() -> redis.addToExisting(List.of("feed:0", "no-feed"), "5", 5, 3))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("one of the names holds another kind of data; use another name, or delete it");
+                .hasMessage("one of the keys holds another data type; use another name, or delete the key");
     }
 
     @Test
@@ -157,7 +157,7 @@ class RedisDataIT {
         assertThatThrownBy(() -> alice.transferIfEnough("no-counter", 1)).isInstanceOf(IllegalStateException.class);
         assertThat(alice.get()).isEqualTo(6);
         assertThatThrownBy(() -> alice.transferIfEnough("points:alice", 1))
-                .hasMessage("\"points:alice\" is the same name; give another one");
+                .hasMessage("both names are \"points:alice\"; use two different names");
 
         RedisData.Counters sizes = redis.counters("stock:shirt");
         assertThat(sizes.add("M", 5)).isEqualTo(5);
@@ -188,20 +188,20 @@ class RedisDataIT {
 
     @Test
     void badInputIsNamed() {
-        assertThatThrownBy(() -> redis.counter("")).hasMessage("the name is empty; give one of 1 to 1024 characters");
+        assertThatThrownBy(() -> redis.counter("")).hasMessage("the name is empty; use 1 to 1024 characters");
         assertThatThrownBy(() -> redis.counter("x".repeat(1025)))
-                .hasMessage("the name has 1025 characters; give one of at most 1024");
+                .hasMessage("the name has 1025 characters; use at most 1024");
         assertThatThrownBy(() -> redis.bitmap("b").set(1L << 32, true))
-                .hasMessage("bit 4294967296 is out of range; give 0 to 4294967295");
-        assertThatThrownBy(() -> redis.list("l").pushHead("x", 0)).hasMessage("keep is 0; give 1 or more");
+                .hasMessage("bit 4294967296 is out of range; use 0 to 4294967295");
+        assertThatThrownBy(() -> redis.list("l").pushHead("x", 0)).hasMessage("keep is 0; use 1 or more");
         redis.counter("number").add(1);
         assertThatThrownBy(() -> redis.list("number").size())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("the key catalog:number holds another kind of data; use another name, or delete it");
+                .hasMessage("the key catalog:number holds another data type; use another name, or delete the key");
         assertThatThrownBy(() -> redis.list("number").pushHead("x", 1)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> redtier.redis("shop/other").counter("x").get())
                 .isInstanceOf(UnknownPolicyException.class)
-                .hasMessage("the policy document has no CachePolicy \"shop/other\"; it has [shop/catalog]");
+                .hasMessage("the policy document has no CachePolicy \"shop/other\"; it defines [shop/catalog]");
     }
 
     @Test

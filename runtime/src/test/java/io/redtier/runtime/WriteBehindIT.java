@@ -221,8 +221,8 @@ class WriteBehindIT {
             full.put("42", "two");
             assertThatThrownBy(() -> full.put("42", "three"))
                     .isInstanceOf(WriteBehindFullException.class)
-                    .hasMessageStartingWith("cache \"products\" has as many changes waiting to be written as its"
-                            + " maxPending (16) allows for this key's partition");
+                    .hasMessageStartingWith("cache \"products\" rejected the change because the pending changes in this"
+                            + " key's partition have reached the limit set by maxPending (16)");
             assertThat(full.get("42", key -> "never").value()).isEqualTo("two");
         }
     }
@@ -254,9 +254,8 @@ class WriteBehindIT {
     void saysWhatIsWrongAndNotesNothing() {
         assertThatThrownBy(() -> products.put("42", "x".repeat(2000)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "the value of key \"42\" for cache \"products\" has 2002 bytes as JSON; at most 1024 fit, so"
-                                + " make it smaller or raise storage.maxValueSize");
+                .hasMessage("the value of key \"42\" for cache \"products\" is 2002 bytes as JSON, but the"
+                        + " maximum is 1024; make the value smaller or increase storage.maxValueSize");
         assertThatThrownBy(() -> products.put("", "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> products.put(null, "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> redtier.cache("products", Object.class).put("42", new Object()))
@@ -265,10 +264,10 @@ class WriteBehindIT {
         assertThatThrownBy(() -> changes.dead(0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> changes.requeue("nonsense"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("\"nonsense\" is no id of a dead change; take one of dead()");
+                .hasMessage("\"nonsense\" is not a valid dead letter id; use an id returned by dead()");
         assertThatThrownBy(() -> redtier.writeBehind("orders", String.class).flushWith(batch -> {}))
                 .isInstanceOf(UnknownPolicyException.class)
-                .hasMessage("the policy document has no cache \"orders\"; it has [products]");
+                .hasMessage("the policy document has no cache \"orders\"; it defines [products]");
         assertThat(changes.stats().pending()).isZero();
     }
 

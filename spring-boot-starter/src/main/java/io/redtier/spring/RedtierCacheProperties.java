@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param fallbackTtl        How long the local fallback keeps a value. Evictions do not reach other instances.
  * @param fallbackMaxEntries How many values the local fallback keeps per cache.
  * @param transactionAware   Whether puts and evictions in a transaction wait for its commit.
- * @param signingKey         Secret that signs entries which name classes; by default the key in the binding Secret.
+ * @param signingKey         Secret key that signs cache entries containing class names; by default the key in the binding Secret.
  */
 @ConfigurationProperties("redtier.cache")
 public record RedtierCacheProperties(

@@ -11,14 +11,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Settings of the library in an application.
  *
- * @param enabled           Whether the application gets the library, and what depends on it.
- * @param policyDirectory   Folder in which the policy document is mounted; by default REDTIER_POLICY_DIR or /etc/redtier/policy.
- * @param bindingDirectory  Folder in which credentials are mounted; by default REDTIER_BINDING_DIR or /etc/redtier/binding.
- * @param commandTimeout    Longest wait for a reply of Redis, 10 ms to 10 s; by default 500 ms.
- * @param retryFor          How long locks, queues and other data are tried again while Redis is unavailable, up to 1 min; by default not at all.
+ * @param enabled           Whether to auto-configure Redtier and the beans that depend on it.
+ * @param policyDirectory   Directory in which the policy document is mounted; by default REDTIER_POLICY_DIR or /etc/redtier/policy.
+ * @param bindingDirectory  Directory in which credentials are mounted; by default REDTIER_BINDING_DIR or /etc/redtier/binding.
+ * @param commandTimeout    Timeout for a reply from Redis, 10 ms to 10 s; by default 500 ms.
+ * @param retryFor          How long calls for locks, queues and other data are retried while Redis is unavailable, up to 1 min; by default they are not retried.
  * @param maxConnections    Connections per Redis cluster, 1 to 1000; by default 16.
  * @param sharedRoundTrips  Whether calls of several threads are sent together while connections are busy; by default true.
- * @param instanceName      How the status of policies names this process; by default the name of its pod or host.
+ * @param instanceName      Name of this process in the status of policies; by default the name of its pod or host.
  * @param filter            Rate limits of requests.
  */
 @ConfigurationProperties("redtier")
@@ -37,8 +37,8 @@ public record RedtierProperties(
      * Settings of the filter.
      *
      * @param enabled        Whether requests are checked against the rate limits of the policies.
-     * @param order          Its place among servlet filters. The default comes after Spring Security, so that users are known; requests that it refuses are not counted.
-     * @param trustedProxies Networks, such as 10.0.0.0/8, whose X-Forwarded-For is believed.
+     * @param order          Order of the servlet filter. By default it runs after Spring Security, so that the user is known; requests that Spring Security rejects are not counted.
+     * @param trustedProxies Networks, such as 10.0.0.0/8, whose X-Forwarded-For header is trusted.
      */
     public record Filter(
             @DefaultValue("true") boolean enabled,

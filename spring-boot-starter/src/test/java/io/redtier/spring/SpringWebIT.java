@@ -283,7 +283,7 @@ class SpringWebIT {
         assertThatThrownBy(() -> new SpringApplicationBuilder(MisspeltShop.class)
                         .web(WebApplicationType.NONE)
                         .run())
-                .hasStackTraceContaining("names #oder, which is no parameter; there are")
+                .hasStackTraceContaining("refers to #oder, which is not a parameter; use one of")
                 .hasStackTraceContaining("#order");
     }
 }

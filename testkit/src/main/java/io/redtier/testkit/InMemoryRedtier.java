@@ -82,7 +82,7 @@ public final class InMemoryRedtier implements AutoCloseable {
     private static InMemoryRedtier connected(InMemoryRedtier kit) {
         try {
             // Else the first calls would go without Redis.
-            await("the in-memory Redis is connected to", kit::isConnected);
+            await("the client is connected to the in-memory Redis", kit::isConnected);
             return kit;
         } catch (IllegalStateException e) {
             kit.close();
@@ -149,7 +149,7 @@ public final class InMemoryRedtier implements AutoCloseable {
     /** Redis answers again; returns when the library has noticed. */
     public void startRedis() {
         servers.values().forEach(MemoryRedis::start);
-        await("the in-memory Redis is connected to again", this::isConnected);
+        await("the client has reconnected to the in-memory Redis", this::isConnected);
     }
 
     /** Redis forgets all that is stored, as after a restart without persistence. */
@@ -170,7 +170,7 @@ public final class InMemoryRedtier implements AutoCloseable {
             redis.run(List.of("SET", key, json));
             redis.run(List.of("PUBLISH", KeySchema.policyChannel(document.workload()), Long.toString(generation)));
         });
-        await("the policies are in force", () -> redtier.generation() == generation);
+        await("the policies are in effect", () -> redtier.generation() == generation);
     }
 
     private PolicyDocument onMemory(PolicyDocument document, long generation) {
@@ -199,7 +199,7 @@ public final class InMemoryRedtier implements AutoCloseable {
         try {
             while (!condition.getAsBoolean()) {
                 if (System.nanoTime() - deadline >= 0) {
-                    throw new IllegalStateException("waited " + PATIENCE + " in vain until " + what);
+                    throw new IllegalStateException("timed out after " + PATIENCE + " waiting until " + what);
                 }
                 Thread.sleep(1);
             }

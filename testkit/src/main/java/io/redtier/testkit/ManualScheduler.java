@@ -91,12 +91,12 @@ final class ManualScheduler extends AbstractExecutorService implements Scheduled
 
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long initial, long period, TimeUnit unit) {
-        throw new UnsupportedOperationException("nothing is repeated by this");
+        throw new UnsupportedOperationException("the test kit's scheduler does not support periodic tasks");
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long initial, long delay, TimeUnit unit) {
-        throw new UnsupportedOperationException("nothing is repeated by this");
+        throw new UnsupportedOperationException("the test kit's scheduler does not support periodic tasks");
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class ManualTime implements Time {
 
         @Override
         public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException("the time of the test kit is UTC");
+            throw new UnsupportedOperationException("the test kit's clock supports only UTC");
         }
 
         @Override
@@ -45,7 +45,7 @@ public final class ManualTime implements Time {
      */
     public void advance(Duration by) {
         if (by.isNegative()) {
-            throw new IllegalArgumentException("time can't go back by " + by + "; give 0 or more");
+            throw new IllegalArgumentException("cannot advance the time by " + by + "; use a duration of 0 or more");
         }
         scheduler.advance(by.toNanos());
     }

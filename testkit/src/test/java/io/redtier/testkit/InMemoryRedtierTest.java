@@ -58,7 +58,7 @@ class InMemoryRedtierTest {
                 .hasMessageContaining("generation");
         try (InMemoryRedtier kit = InMemoryRedtier.start(ttl("1h"))) {
             assertThatThrownBy(() -> kit.time().advance(Duration.ofSeconds(-1)))
-                    .hasMessage("time can't go back by PT-1S; give 0 or more");
+                    .hasMessage("cannot advance the time by PT-1S; use a duration of 0 or more");
         }
     }
 

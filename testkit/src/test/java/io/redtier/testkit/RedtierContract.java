@@ -217,7 +217,7 @@ abstract class RedtierContract extends CacheContract {
         assertThat(limiter.check("closed", "bob", 1)).matches(decision -> !decision.allowed() && decision.degraded());
 
         assertThat(limiter.explain("open", "bob").toString())
-                .contains("what is left is not known, without Redis, as onRedisFailure Allow says");
+                .contains("remaining quota unknown, decided without Redis (onRedisFailure Allow)");
 
         stage.startRedis();
         assertThat(limiter.check("closed", "bob", 1)).matches(decision -> decision.allowed() && !decision.degraded());

@@ -54,9 +54,10 @@ public class RedtierProducer {
     void start(@Observes @Priority(EARLY) StartupEvent event, Redtier redtier, PolicyChanges changes) {
         changes.start();
         if (!redtier.health().policyLoaded()) {
-            LOG.info(
-                    "no policy document yet: nothing is cached or limited, and nobody gets a lock, until a CachePolicy and a"
-                            + " RateLimitPolicy select this workload, redtier.policy-directory names a directory with policies.json, or application.properties declares policies such as redtier.caches.products.ttl");
+            LOG.info("no policy document yet, so nothing is cached or rate limited and no lock can be"
+                    + " acquired; target this workload with a CachePolicy and a RateLimitPolicy, set"
+                    + " redtier.policy-directory to a directory with policies.json, or declare"
+                    + " policies in application.properties, such as redtier.caches.products.ttl");
         }
     }
 }

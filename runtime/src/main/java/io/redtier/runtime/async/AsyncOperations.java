@@ -64,8 +64,9 @@ public final class AsyncOperations implements AutoCloseable {
      */
     public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> operation, Consumer<T> unwanted) {
         if (count.get() >= MAX_OPEN) {
-            return CompletableFuture.failedFuture(new RejectedExecutionException(
-                    MAX_OPEN + " asynchronous operations are under way; wait for some before starting others"));
+            return CompletableFuture.failedFuture(
+                    new RejectedExecutionException(MAX_OPEN + " asynchronous operations are already in progress; wait"
+                            + " for some to complete before starting more"));
         }
         CompletableFuture<T> inner;
         try {
@@ -106,7 +107,7 @@ public final class AsyncOperations implements AutoCloseable {
     }
 
     private static IllegalStateException closed() {
-        return new IllegalStateException("this Redtier is closed; build a new one");
+        return new IllegalStateException("this Redtier instance is closed; build a new instance");
     }
 
     @Override

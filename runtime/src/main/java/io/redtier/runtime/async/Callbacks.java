@@ -93,7 +93,7 @@ final class Callbacks implements Executor, AutoCloseable {
             // Starts one, since tasks wait.
             threads.setCorePoolSize(threads.getCorePoolSize() + 1);
         } catch (OutOfMemoryError e) {
-            LOG.debug("there can be no further thread now", e);
+            LOG.debug("cannot start another callback thread", e);
         }
     }
 

@@ -21,8 +21,8 @@ final class AsyncLoads {
         CompletableFuture<T> result = new CompletableFuture<>();
         CompletionStage<? extends T> stage = loader.load(key);
         if (stage == null) {
-            throw new IllegalStateException(
-                    "the loader returned null; return a stage, of null if there is no such thing");
+            throw new IllegalStateException("the loader returned null; return a CompletionStage, and"
+                    + " complete it with null if the value does not exist");
         }
         CompletionStage<?> unused =
                 stage.whenComplete((value, failure) -> operations.callbacks().execute(() -> {

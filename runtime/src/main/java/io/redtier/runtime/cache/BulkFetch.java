@@ -79,7 +79,7 @@ final class BulkFetch {
                 List<byte[]> entry = entries.get(i);
                 if (entry == null) {
                     found[some.get(i)] = new RedisUnavailableException(
-                            snapshot.policy().cluster(), "a node that has some keys is down", null);
+                            snapshot.policy().cluster(), "a Redis node that holds some of the keys is down", null);
                 } else {
                     found[some.get(i)] = entry;
                     if (!entry.isEmpty()) {

@@ -227,7 +227,7 @@ final class BulkRead<T> {
         try {
             LeasedLoad.uninterrupted(() -> run(CacheStore.RELEASE, keys, store -> store.releaseCall(owner)));
         } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" lets the leases of loads expire", snapshot.name(), e);
+            LOG.debug("cache \"{}\" could not release its load leases; they will expire", snapshot.name(), e);
         }
     }
 

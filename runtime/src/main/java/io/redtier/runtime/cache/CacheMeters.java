@@ -42,7 +42,7 @@ final class CacheMeters {
         // Only the first of several handles of one cache registers it: Micrometer warns of a second gauge.
         if (registry.find(SAVED).tag("cache", cache).timeGauge() == null) {
             TimeGauge.builder(SAVED, this, TimeUnit.SECONDS, CacheMeters::savedSeconds)
-                    .description("What the origin would have taken for all hits, at the mean time of a load")
+                    .description("Estimated time saved at the origin: cache hits multiplied by the mean load time")
                     .tag("cache", cache)
                     .strongReference(true)
                     .register(registry);

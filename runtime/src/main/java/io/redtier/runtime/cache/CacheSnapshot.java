@@ -115,7 +115,7 @@ record CacheSnapshot<T>(
             generations.observe(decoded.metadata().generation());
             return decoded.metadata().generation() < generations.current() ? null : decoded;
         } catch (IOException e) {
-            LOG.warn("cache \"{}\" drops a stored value: {}", name, e.getMessage());
+            LOG.warn("cache \"{}\" discards a stored value: {}", name, e.getMessage());
             store.invalidate();
             return null;
         }
@@ -177,7 +177,7 @@ record CacheSnapshot<T>(
             return null;
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "cache \"" + name + "\" cannot write a value of this type as JSON: " + e.getMessage(), e);
+                    "cache \"" + name + "\" cannot serialize a value of this type as JSON: " + e.getMessage(), e);
         }
     }
 

@@ -78,7 +78,7 @@ final class CacheSnapshots<T> {
         if (snapshot == null) {
             // Throws, and its message names the caches that there are.
             policies.current().cache(name);
-            throw new IllegalStateException("the document changed at this moment; ask again");
+            throw new IllegalStateException("the policy document changed during the call; try again");
         }
         return snapshot;
     }
@@ -89,7 +89,7 @@ final class CacheSnapshots<T> {
             policy = active.cache(name);
         } catch (UnknownPolicyException e) {
             if (!warnedOfAbsence) {
-                LOG.warn("every read of cache \"{}\" goes to its loader: {}", name, e.getMessage());
+                LOG.warn("cache \"{}\" is bypassed, so every read calls the loader: {}", name, e.getMessage());
             }
             warnedOfAbsence = true;
             absentIn = active;

@@ -40,7 +40,7 @@ final class Compression {
                     new GZIPInputStream(new ByteArrayInputStream(stored, start, stored.length - start))) {
                 byte[] plain = gzip.readNBytes(Math.max(0, maxBytes));
                 if (gzip.read() >= 0) {
-                    throw new IOException("it has more than " + maxBytes + " bytes after decompression");
+                    throw new IOException("the value is larger than " + maxBytes + " bytes after decompression");
                 }
                 return plain;
             }

@@ -54,7 +54,11 @@ record FetchedEntry<T>(String key, CacheStore store, NearCache.Mark mark, Decode
                         ttl == -1 ? snapshot.policy().ttl() : Duration.ofMillis(ttl));
             }
         } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" keeps no values near whose expiry is unknown", snapshot.name(), e);
+            LOG.debug(
+                    "cache \"{}\" could not read the TTL of some values, so"
+                            + " it does not keep them in the near cache",
+                    snapshot.name(),
+                    e);
         }
     }
 }

@@ -57,6 +57,8 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
 
     static IllegalArgumentException unreadable(String cache, String field, IOException e) {
         return new IllegalArgumentException(
-                "field \"" + field + "\" of cache \"" + cache + "\" cannot be read as asked: " + e.getMessage(), e);
+                "field \"" + field + "\" of cache \"" + cache + "\" cannot be read as the requested type: "
+                        + e.getMessage(),
+                e);
     }
 }

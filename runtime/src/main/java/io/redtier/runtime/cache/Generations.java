@@ -113,7 +113,7 @@ final class Generations {
                 long before = System.nanoTime();
                 update(redis.get(key), before);
             } catch (RedisUnavailableException e) {
-                LOG.debug("the generation {} can't be refreshed now", key, e);
+                LOG.debug("could not refresh the cache generation {}", key, e);
             }
         }
         return current.get();
@@ -194,7 +194,7 @@ final class Generations {
                 publish(NOWHERE, NOWHERE, Long.toString(current()));
             }
         } catch (RedisUnavailableException e) {
-            LOG.debug("the generation {} can't be restored now", key, e);
+            LOG.debug("could not restore the cache generation {}", key, e);
         }
     }
 

@@ -36,13 +36,14 @@ final class HashFields {
         }
         try (JsonParser parser = json.createParser(object)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException("it has no fields, which storage.format Hash needs; use storage.format Json");
+                throw new IOException(
+                        "the value has no fields, which storage.format Hash requires; use storage.format Json");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 byte[] field = utf8(parser.currentName());
                 if (Arrays.equals(field, METADATA)) {
-                    throw new IOException("it has a field @redtier, which storage.format Hash needs for itself; rename"
-                            + " it, or use storage.format Json");
+                    throw new IOException("the value has a field @redtier, which storage.format Hash"
+                            + " reserves; rename the field, or use storage.format Json");
                 }
                 parser.nextToken();
                 ByteArrayOutputStream value = new ByteArrayOutputStream();
@@ -54,8 +55,8 @@ final class HashFields {
             }
         }
         if (parts.size() > 2 * MOST) {
-            throw new IOException("it has " + (parts.size() / 2 - 1) + " fields, and storage.format Hash allows "
-                    + (MOST - 1) + "; use storage.format Json");
+            throw new IOException("the value has " + (parts.size() / 2 - 1)
+                    + " fields, but storage.format Hash allows at most " + (MOST - 1) + "; use storage.format Json");
         }
         return parts;
     }
@@ -64,7 +65,7 @@ final class HashFields {
     static Decoded<byte[]> join(List<byte[]> parts) throws IOException {
         byte[] header = field(parts, METADATA);
         if (header == null || !EntryMetadata.isAtStartOf(header)) {
-            throw new IOException("it is a Hash without a field @redtier");
+            throw new IOException("the stored Hash has no field @redtier");
         }
         if (isAbsent(header)) {
             return new Decoded<>(null, EntryMetadata.read(header));

@@ -82,7 +82,7 @@ final class InvalidationListener implements AutoCloseable {
                 redis.listen(channel, this::onSubscribed, this::onMessage);
             }
         } catch (RedisUnavailableException e) {
-            LOG.debug("no subscription to {} for now", channel, e);
+            LOG.debug("could not subscribe to {}, retrying", channel, e);
         } catch (RuntimeException e) {
             LOG.warn("the subscription to {} ended, resubscribing", channel, e);
         } finally {

@@ -98,7 +98,7 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
         int form = stored.length < HEADER ? -1 : stored[HEADER - 2];
         int bodyStart = form < 0 ? 0 : HEADER + Byte.toUnsignedInt(stored[HEADER - 1]);
         if (form < 0 || form >= Form.values().length || bodyStart > stored.length) {
-            throw new IOException("it is truncated, or has a format of a later release");
+            throw new IOException("the entry is truncated, or was written in the format of a later release");
         }
         return new LabeledEntry(
                 Form.values()[form],

@@ -172,7 +172,7 @@ record LeasedLoad<T>(
         try {
             uninterrupted(() -> store.releaseLease(owner));
         } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" lets the lease of a load expire", snapshot.name(), e);
+            LOG.debug("cache \"{}\" could not release a load lease; it will expire", snapshot.name(), e);
         }
     }
 

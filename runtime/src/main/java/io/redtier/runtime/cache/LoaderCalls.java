@@ -28,7 +28,7 @@ final class LoaderCalls {
                     cache,
                     keys.size(),
                     new IllegalStateException(
-                            "it returned null; return a map without the keys of which there is no such thing"));
+                            "the bulk loader returned null; return a map, and omit the keys that do not exist"));
         }
         Map<String, T> values = new LinkedHashMap<>();
         keys.forEach(key -> values.put(key, loaded.get(key)));

@@ -87,7 +87,7 @@ final class Refresher {
         snapshot.meters().count(Event.REFRESH_FAILED);
         if (warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "cache \"{}\" could not refresh a value, which is served until its ttl ends: {}",
+                    "cache \"{}\" could not refresh a value; the old value is served until it expires: {}",
                     snapshot.name(),
                     cause.getMessage());
         }

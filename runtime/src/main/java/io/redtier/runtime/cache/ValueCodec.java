@@ -79,8 +79,8 @@ final class ValueCodec<T> implements EntryCodec<T> {
             return target.readValue(plain);
         } catch (JsonProcessingException e) {
             // Jackson's message would quote the value.
-            throw new IOException("it is no JSON of " + target.getValueType().toCanonical() + " ("
-                    + e.getClass().getSimpleName() + ")");
+            throw new IOException("the stored value is not valid JSON for "
+                    + target.getValueType().toCanonical() + " (" + e.getClass().getSimpleName() + ")");
         }
     }
 }

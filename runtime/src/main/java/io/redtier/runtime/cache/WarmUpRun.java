@@ -55,7 +55,7 @@ record WarmUpRun<T>(
                             : new WarmUp(Outcome.OFF, 0, 0);
                 }
             } catch (RedisUnavailableException e) {
-                LOG.debug("the warm-up of cache \"{}\" waits for Redis", name, e);
+                LOG.debug("the warm-up of cache \"{}\" is waiting for Redis", name, e);
             }
             Thread.sleep(PAUSE_MILLIS);
         }
@@ -76,7 +76,11 @@ record WarmUpRun<T>(
                     List.of(key),
                     owner,
                     millis(snapshot.policy().ttl()));
-            LOG.info("cache \"{}\" is warm: {} values loaded, {} were there", name, result.loaded(), result.present());
+            LOG.info(
+                    "cache \"{}\" is warmed up: {} values loaded, {} already cached",
+                    name,
+                    result.loaded(),
+                    result.present());
             return result;
         } finally {
             if (!done) {

@@ -52,7 +52,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
             block.begin(snapshot.renewals());
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
-            LOG.debug("cache \"{}\" writes the origin before it could delete the old value", snapshot.name(), e);
+            LOG.debug("cache \"{}\" could not delete the old value before writing to the origin", snapshot.name(), e);
         } finally {
             snapshot.invalidateNear(key);
         }
@@ -64,8 +64,8 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
             return true;
         } catch (RedisUnavailableException e) {
             LOG.warn(
-                    "cache \"{}\" could not store a change; if the previous value is still there, it may be served for up"
-                            + " to {}: {}",
+                    "cache \"{}\" could not store a change; if the previous value"
+                            + " is still cached, it may be served for up to {}: {}",
                     snapshot.name(),
                     snapshot.policy().ttl(),
                     e.getMessage());
@@ -102,7 +102,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
                 renewal = executor.schedule(
                         () -> renew(executor), Math.max(1, lease.toMillis() / 3), TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the library is closed while {} is written", store.valueKey());
+                LOG.debug("Redtier was closed while {} was being written", store.valueKey());
             }
         }
 
@@ -115,9 +115,9 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
             try {
                 store.blockLoads(writer, lease, true);
             } catch (RedisUnavailableException e) {
-                LOG.debug("{} is written while Redis is unavailable", store.valueKey(), e);
+                LOG.debug("Redis is unavailable while {} is being written", store.valueKey(), e);
             } catch (Throwable e) {
-                LOG.warn("the lease of the writer of {} could not be renewed, trying again", store.valueKey(), e);
+                LOG.warn("could not renew the write lease of {}, retrying", store.valueKey(), e);
             }
         }
 

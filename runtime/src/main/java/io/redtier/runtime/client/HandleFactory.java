@@ -259,7 +259,7 @@ public final class HandleFactory implements AutoCloseable {
             try {
                 work.close();
             } catch (Exception e) {
-                LOG.warn("something did not end cleanly: {}", e.getMessage());
+                LOG.warn("a component of Redtier did not close cleanly: {}", e.getMessage());
             }
         }
     }

@@ -61,9 +61,8 @@ final class CacheDecoder {
             node.error(
                     "refreshAhead",
                     present
-                            ? "is only for strategy RefreshAhead; leave it out or change the strategy"
-                            : "is missing, and strategy RefreshAhead needs it; write for example"
-                                    + " {\"threshold\": \"5m\"}");
+                            ? "applies only to strategy RefreshAhead; remove it or change the strategy"
+                            : "is required for strategy RefreshAhead; set it, for example to {\"threshold\": \"5m\"}");
         }
         if (!present) {
             return null;
@@ -74,8 +73,8 @@ final class CacheDecoder {
             refresh.error(
                     "threshold",
                     '"' + Durations.format(threshold)
-                            + "\" is more than half of the ttl, so values would be rebuilt all"
-                            + " the time; write at most \"" + Durations.format(ttl.dividedBy(2)) + '"');
+                            + "\" is more than half of the ttl, so values would be refreshed constantly; use at most \""
+                            + Durations.format(ttl.dividedBy(2)) + '"');
         }
         return new RefreshAhead(threshold);
     }
@@ -92,8 +91,8 @@ final class CacheDecoder {
         if (readFrom == ReadFrom.PreferReplica && nearCache != null && nearCache.enabled()) {
             node.error(
                     "readFrom",
-                    "\"PreferReplica\" may give an old value after a change was told, which nearCache would keep; write"
-                            + " \"Primary\", or leave nearCache out");
+                    "\"PreferReplica\" can return a stale value after an invalidation, and"
+                            + " nearCache would keep that value; use \"Primary\", or remove nearCache");
         }
         return readFrom;
     }
@@ -107,8 +106,7 @@ final class CacheDecoder {
             if (node.has("writeBehind")) {
                 node.error(
                         "writeBehind",
-                        "has no effect with strategy " + strategy
-                                + "; leave it out, or write strategy \"WriteBehind\"");
+                        "has no effect with strategy " + strategy + "; remove it, or set strategy to \"WriteBehind\"");
             }
             return null;
         }
@@ -124,15 +122,15 @@ final class CacheDecoder {
         OnRedisFailure.Mode mode = node.constant("mode", OnRedisFailure.Mode.class, OnRedisFailure.Mode.Bypass);
         if (mode != OnRedisFailure.Mode.ServeStale) {
             if (node.has("staleFor")) {
-                node.error("staleFor", "is only for mode ServeStale; leave it out or change the mode");
+                node.error("staleFor", "applies only to mode ServeStale; remove it or change the mode");
             }
             return new OnRedisFailure(mode, null);
         }
         if (nearCache == null || !nearCache.enabled()) {
             node.error(
                     "mode",
-                    "\"ServeStale\" serves what nearCache holds, and there is none; write nearCache {\"enabled\": true},"
-                            + " or another mode");
+                    "\"ServeStale\" serves values from the near cache, which is not enabled;"
+                            + " set nearCache to {\"enabled\": true}, or use another mode");
         }
         return new OnRedisFailure(mode, node.duration("staleFor", Duration.ofMinutes(10), MILLISECOND));
     }
@@ -159,8 +157,8 @@ final class CacheDecoder {
         if (through && invalidation == Invalidation.Delete) {
             node.error(
                     "invalidation",
-                    "\"Delete\" contradicts strategy WriteThrough, which caches what it writes; leave it out, or write"
-                            + " strategy CacheAside");
+                    "\"Delete\" conflicts with strategy WriteThrough, which caches every"
+                            + " written value; remove it, or set strategy to CacheAside");
         }
         return invalidation;
     }
@@ -169,25 +167,26 @@ final class CacheDecoder {
         if (strategy != Strategy.CacheAside && strategy != Strategy.RefreshAhead) {
             cache.error(
                     "http",
-                    "caches responses, which nobody writes, so strategy " + strategy
-                            + " has no meaning for it; write strategy \"CacheAside\" or \"RefreshAhead\"");
+                    "caches HTTP responses, which the application never writes, so strategy " + strategy
+                            + " does not apply; set strategy to \"CacheAside\" or \"RefreshAhead\"");
         }
         if (storage.format() == Storage.Format.Hash) {
             cache.error(
                     "http",
-                    "caches responses, which have no fields to be read alone; write storage {\"format\": \"Json\"}");
+                    "caches HTTP responses, which have no individually readable"
+                            + " fields; set storage to {\"format\": \"Json\"}");
         }
         DocumentNode node = cache.object("http");
         List<String> methods = node.has("methods") ? node.texts("methods") : HTTP_METHODS;
         if (!HTTP_METHODS.containsAll(methods) || !methods.contains("GET")) {
             node.error(
                     "methods",
-                    methods + " can't be: only GET and HEAD can be answered from a cache; write [\"GET\"] or [\"GET\","
-                            + " \"HEAD\"]");
+                    methods + " is not supported: only GET and HEAD can be served from a"
+                            + " cache; use [\"GET\"] or [\"GET\", \"HEAD\"]");
         }
         List<String> paths = node.texts("paths");
         if (paths.isEmpty()) {
-            node.error("paths", "is empty; write at least one such as [\"/api/products/*\"]");
+            node.error("paths", "is empty; list at least one path, such as [\"/api/products/*\"]");
         }
         LimitDecoder.checkPaths(node, paths);
         List<String> vary = node.texts("vary");
@@ -195,7 +194,7 @@ final class CacheDecoder {
             if (!HEADER.matcher(vary.get(i)).matches()) {
                 node.error(
                         "vary[" + i + "]",
-                        '"' + vary.get(i) + "\" is no name of a header; write one such as \"Accept-Language\"");
+                        '"' + vary.get(i) + "\" is not a valid header name; use a name such as \"Accept-Language\"");
             }
         }
         CacheMode mode = node.has("cacheMode") ? node.constant("cacheMode", CacheMode.class, null) : null;

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Decodes a JSON tree to a {@link PolicyDocument}, or throws with all its errors. Pure. */
 final class DocumentDecoder {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
-    private static final String NAME_RULE = "write letters, digits, '-', '_', '.', at most 63 of them";
+    private static final String NAME_RULE = "use at most 63 letters, digits, '-', '_' and '.'";
     private static final Pattern CLUSTER_NAME = Pattern.compile("[^/]+/[^/]+");
     private static final Pattern ENDPOINT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:\\s\\[\\]]+):([0-9]{1,5})");
     private static final Pattern KEY_PREFIX = Pattern.compile("[^{}*?\\[\\]\\\\\\s]+");
@@ -34,7 +34,7 @@ final class DocumentDecoder {
     static PolicyDocument decode(JsonNode tree) {
         if (!tree.isObject()) {
             throw new InvalidDocumentException(
-                    List.of(new DocumentError("", "the document is no JSON object; write it in braces")));
+                    List.of(new DocumentError("", "the document is not a JSON object; enclose it in braces")));
         }
         DocumentDecoder decoder = new DocumentDecoder();
         PolicyDocument document = decoder.document(new DocumentNode("", tree, decoder.errors));
@@ -49,14 +49,14 @@ final class DocumentDecoder {
         if (schemaVersion != PolicyDocument.SCHEMA_VERSION) {
             root.error(
                     "schemaVersion",
-                    schemaVersion + " is not known; this library reads " + PolicyDocument.SCHEMA_VERSION
-                            + ", update it to read newer documents");
+                    schemaVersion + " is not supported; this library reads version " + PolicyDocument.SCHEMA_VERSION
+                            + ", so upgrade the library to read newer documents");
         }
         long generation = root.integer("generation", null, 0, Long.MAX_VALUE);
         String revision = root.optionalText("revision", "");
         Workload workload = workload(root.object("workload"));
         Map<String, ClusterEntry> clusters =
-                root.entries("clusters", CLUSTER_NAME, "write <namespace>/<name>", (name, node) -> cluster(node));
+                root.entries("clusters", CLUSTER_NAME, "use <namespace>/<name>", (name, node) -> cluster(node));
         clusterNames = clusters.keySet();
         return new PolicyDocument(
                 (int) schemaVersion,
@@ -83,7 +83,7 @@ final class DocumentDecoder {
         ClusterEntry.Mode mode = node.constant("mode", ClusterEntry.Mode.class, null);
         List<String> endpoints = node.texts("endpoints");
         if (endpoints.isEmpty()) {
-            node.error("endpoints", "is empty; write at least one such as [\"shop.shop.svc:6379\"]");
+            node.error("endpoints", "is empty; list at least one endpoint, such as [\"shop.shop.svc:6379\"]");
         }
         for (int i = 0; i < endpoints.size(); i++) {
             var matcher = ENDPOINT.matcher(endpoints.get(i));
@@ -92,7 +92,8 @@ final class DocumentDecoder {
                     || matcher.group(2).equals("0")) {
                 node.error(
                         "endpoints[" + i + "]",
-                        '"' + endpoints.get(i) + "\" is no host and port; write them as \"shop.shop.svc:6379\"");
+                        '"' + endpoints.get(i)
+                                + "\" is not a valid host and port; use the form \"shop.shop.svc:6379\"");
             }
         }
         String primaryName = mode == ClusterEntry.Mode.Sentinel
@@ -102,8 +103,8 @@ final class DocumentDecoder {
         if (!BINDING_PATH.matcher(bindingPath).matches()) {
             node.error(
                     "bindingPath",
-                    '"' + bindingPath + "\" is no start of a file name; write letters, digits, '-', '_', '.', such as"
-                            + " \"shop.shop.\"");
+                    '"' + bindingPath + "\" is not a valid file name prefix; use letters,"
+                            + " digits, '-', '_' and '.', such as \"shop.shop.\"");
         }
         return new ClusterEntry(mode, endpoints, primaryName, node.bool("tls", false), bindingPath);
     }
@@ -127,7 +128,7 @@ final class DocumentDecoder {
         if (initial.compareTo(max) > 0) {
             backoff.error(
                     "max",
-                    '"' + Durations.format(max) + "\" is shorter than initial; write \"" + Durations.format(initial)
+                    '"' + Durations.format(max) + "\" is shorter than initial; use \"" + Durations.format(initial)
                             + "\" or more");
         }
         return new QueueEntry(
@@ -147,7 +148,7 @@ final class DocumentDecoder {
         long cost = LimitDecoder.cost(node, rate);
         List<KeyPart> key = node.objects("key", LimitDecoder::keyPart);
         if (key.isEmpty()) {
-            node.error("key", "is empty; write at least one such as [{\"from\": \"ClientIp\"}]");
+            node.error("key", "is empty; list at least one entry, such as [{\"from\": \"ClientIp\"}]");
         }
         DocumentNode response = node.object("response");
         return new LimitEntry(
@@ -169,7 +170,7 @@ final class DocumentDecoder {
     private String clusterOf(DocumentNode node) {
         String cluster = node.text("cluster", "shop/shop");
         if (!cluster.isEmpty() && !clusterNames.contains(cluster)) {
-            node.error("cluster", '"' + cluster + "\" is not in clusters; write one of " + clusterNames);
+            node.error("cluster", '"' + cluster + "\" is not listed in clusters; use one of " + clusterNames);
         }
         return cluster;
     }
@@ -177,7 +178,9 @@ final class DocumentDecoder {
     private static String keyPrefix(DocumentNode node) {
         String prefix = node.text("keyPrefix", "catalog:");
         if (!prefix.isEmpty() && !KEY_PREFIX.matcher(prefix).matches()) {
-            node.error("keyPrefix", '"' + prefix + "\" holds a blank or one of { } * ? [ ] \\; write it without");
+            node.error(
+                    "keyPrefix",
+                    '"' + prefix + "\" contains whitespace or one of { } * ? [ ] \\; remove these characters");
         }
         return prefix;
     }

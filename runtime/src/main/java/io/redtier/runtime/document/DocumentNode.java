@@ -56,11 +56,11 @@ final class DocumentNode {
     String text(String field, String example) {
         JsonNode value = json.get(field);
         if (value == null || value.isNull()) {
-            error(field, "is missing; write a text such as \"" + example + "\"");
+            error(field, "is missing; set a string such as \"" + example + "\"");
             return "";
         }
         if (!value.isTextual() || value.textValue().isEmpty()) {
-            error(field, value + " is no text; write one such as \"" + example + "\"");
+            error(field, value + " is not a string; use a string such as \"" + example + "\"");
             return "";
         }
         return value.textValue();
@@ -73,7 +73,7 @@ final class DocumentNode {
     private String optionalTextOf(String field) {
         JsonNode value = json.get(field);
         if (!value.isTextual()) {
-            error(field, value + " is no text; write a text in quotes");
+            error(field, value + " is not a string; enclose it in quotes");
         }
         return value.asText();
     }
@@ -84,7 +84,7 @@ final class DocumentNode {
             return otherwise;
         }
         if (!value.isBoolean()) {
-            error(field, value + " is neither true nor false; write true or false without quotes");
+            error(field, value + " is not a boolean; use true or false without quotes");
         }
         return value.asBoolean();
     }
@@ -92,18 +92,18 @@ final class DocumentNode {
     long integer(String field, Long otherwise, long min, long max) {
         if (!has(field)) {
             if (otherwise == null) {
-                error(field, "is missing; write a whole number from " + min + " to " + max);
+                error(field, "is missing; set an integer from " + min + " to " + max);
                 return min;
             }
             return otherwise;
         }
         JsonNode value = json.get(field);
         if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-            error(field, value + " is no whole number; write one from " + min + " to " + max);
+            error(field, value + " is not an integer; use an integer from " + min + " to " + max);
             return min;
         }
         if (value.longValue() < min || value.longValue() > max) {
-            error(field, value + " is out of range; write a whole number from " + min + " to " + max);
+            error(field, value + " is out of range; use an integer from " + min + " to " + max);
             return min;
         }
         return value.longValue();
@@ -115,7 +115,7 @@ final class DocumentNode {
         }
         JsonNode value = json.get(field);
         if (!value.isNumber() || value.doubleValue() <= 0) {
-            error(field, value + " is no number above 0; write one such as " + otherwise);
+            error(field, value + " is not a number greater than 0; use a number such as " + otherwise);
             return otherwise;
         }
         return value.doubleValue();
@@ -125,7 +125,7 @@ final class DocumentNode {
     Duration duration(String field, Duration otherwise, Duration min) {
         if (!has(field)) {
             if (otherwise == null) {
-                error(field, "is missing; write a duration such as \"1h\"");
+                error(field, "is missing; set a duration such as \"1h\"");
                 return STAND_IN;
             }
             return otherwise;
@@ -134,7 +134,7 @@ final class DocumentNode {
         try {
             Duration duration = Durations.parse(value.isTextual() ? value.textValue() : value.toString());
             if (duration.compareTo(min) < 0) {
-                error(field, value + " is too short; write \"" + Durations.format(min) + "\" or more");
+                error(field, value + " is too short; use \"" + Durations.format(min) + "\" or more");
                 return STAND_IN;
             }
             return duration;
@@ -152,7 +152,7 @@ final class DocumentNode {
         try {
             long bytes = Sizes.parse(value.asText());
             if (bytes == 0) {
-                error(field, value + " is too small; write \"1\" or more");
+                error(field, value + " is too small; use \"1\" or more");
             }
             return bytes;
         } catch (IllegalArgumentException e) {
@@ -166,7 +166,7 @@ final class DocumentNode {
         E[] known = type.getEnumConstants();
         if (!has(field)) {
             if (otherwise == null) {
-                error(field, "is missing; write one of " + Arrays.toString(known));
+                error(field, "is missing; set one of " + Arrays.toString(known));
                 return known[0];
             }
             return otherwise;
@@ -177,14 +177,14 @@ final class DocumentNode {
                 return constant;
             }
         }
-        error(field, value + " is not known; write one of " + Arrays.toString(known));
+        error(field, value + " is not supported; use one of " + Arrays.toString(known));
         return known[0];
     }
 
     List<String> texts(String field) {
         return list(field, (index, value) -> {
             if (!value.isTextual()) {
-                error(field + "[" + index + "]", value + " is no text; write a text in quotes");
+                error(field + "[" + index + "]", value + " is not a string; enclose it in quotes");
             }
             return value.asText();
         });
@@ -202,7 +202,7 @@ final class DocumentNode {
         if (has(field)) {
             JsonNode array = json.get(field);
             if (!array.isArray()) {
-                error(field, array + " is no list; write it in square brackets");
+                error(field, array + " is not a list; enclose it in square brackets");
                 return items;
             }
             for (JsonNode item : array) {
@@ -223,7 +223,7 @@ final class DocumentNode {
         DocumentNode map = object(field);
         map.json.properties().forEach(entry -> {
             if (!names.matcher(entry.getKey()).matches()) {
-                map.error(entry.getKey(), "is no usable name; " + rule);
+                map.error(entry.getKey(), "is not a valid name; " + rule);
             }
             String name = map.at(entry.getKey());
             DocumentNode node = new DocumentNode(name, objectOrEmpty(name, entry.getValue()), errors);
@@ -236,7 +236,7 @@ final class DocumentNode {
         if (value.isObject()) {
             return value;
         }
-        note(name, value + " is no object; write it in braces");
+        note(name, value + " is not an object; enclose it in braces");
         return empty();
     }
 

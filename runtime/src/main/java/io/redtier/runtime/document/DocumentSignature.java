@@ -75,7 +75,7 @@ public final class DocumentSignature {
             mac.update(bytes(KeySchema.policyKey(workload) + "\n"));
             return bytes(HexFormat.of().formatHex(mac.doFinal(json)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("this Java runtime does not provide " + ALGORITHM, e);
         }
     }
 

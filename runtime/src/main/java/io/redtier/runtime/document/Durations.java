@@ -21,8 +21,8 @@ public final class Durations {
     public static Duration parse(String text) {
         if (text == null || !WHOLE.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    quote(text) + " is no duration; write up to four numbers with the units h, m, s, ms,"
-                            + " such as \"500ms\", \"10s\" or \"1h30m\"");
+                    quote(text) + " is not a valid duration; use up to four numbers with the units"
+                            + " h, m, s, ms, such as \"500ms\", \"10s\" or \"1h30m\"");
         }
         Duration sum = Duration.ZERO;
         Matcher part = PART.matcher(text);
@@ -37,7 +37,7 @@ public final class Durations {
                     });
         }
         if (sum.toHours() > MAX_PART) {
-            throw new IllegalArgumentException(quote(text) + " is too long; write at most \"" + MAX_PART + "h\"");
+            throw new IllegalArgumentException(quote(text) + " is too long; use at most \"" + MAX_PART + "h\"");
         }
         return sum;
     }
@@ -49,7 +49,8 @@ public final class Durations {
      */
     public static String format(Duration duration) {
         if (duration.isNegative() || duration.toHours() > MAX_PART) {
-            throw new IllegalArgumentException(duration + " cannot be written; use 0 to " + MAX_PART + " hours");
+            throw new IllegalArgumentException(
+                    "the duration " + duration + " is out of range; use 0 to " + MAX_PART + " hours");
         }
         StringBuilder text = new StringBuilder();
         append(text, duration.toHours(), "h");

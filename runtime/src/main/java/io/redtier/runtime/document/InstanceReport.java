@@ -131,7 +131,7 @@ public record InstanceReport(
         try {
             return JSON.writeValueAsString(this);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("records and maps are always written", e);
+            throw new IllegalStateException("cannot serialize the instance report", e);
         }
     }
 

@@ -23,23 +23,23 @@ final class LimitDecoder {
         Long burst = node.has("burst") ? (Long) node.integer("burst", null, 1, Long.MAX_VALUE) : null;
         Long queueSize = node.has("queueSize") ? (Long) node.integer("queueSize", null, 1, Long.MAX_VALUE - 1) : null;
         if (burst != null && burst != limit && algorithm != Algorithm.TokenBucket) {
-            node.error("burst", burst + " is only for algorithm TokenBucket; leave it out or change the algorithm");
+            node.error("burst", burst + " applies only to algorithm TokenBucket; remove it or change the algorithm");
         }
         if (queueSize != null && algorithm != Algorithm.LeakyBucket) {
             node.error(
                     "queueSize",
-                    queueSize + " is only for algorithm LeakyBucket; leave it out or change the algorithm");
+                    queueSize + " applies only to algorithm LeakyBucket; remove it or change the algorithm");
         }
         if (limit == 0 && (burst != null || queueSize != null)) {
-            node.error("limit", "0 lets nothing pass; leave out burst and queueSize, or write 1 or more");
+            node.error("limit", "0 rejects every request; remove burst and queueSize, or use 1 or more");
         }
         if (algorithm == Algorithm.SlidingWindowLog && limit > LimitArithmetic.LARGEST_LOG) {
             node.error(
                     "limit",
-                    limit + " is too large for SlidingWindowLog, which remembers every request of the window, up to "
-                            + LimitArithmetic.logMemory(limit) + " for each subject; write at most "
+                    limit + " is too large for SlidingWindowLog, which stores every request in the window, up to "
+                            + LimitArithmetic.logMemory(limit) + " per subject; use at most "
                             + LimitArithmetic.LARGEST_LOG
-                            + ", or algorithm SlidingWindowCounter, which needs the same few bytes for any limit");
+                            + ", or use algorithm SlidingWindowCounter, which needs only a few bytes for any limit");
         } else {
             long largest = algorithm == Algorithm.FixedWindow || algorithm == Algorithm.SlidingWindowLog
                     ? LimitArithmetic.LARGEST_COUNT
@@ -54,8 +54,7 @@ final class LimitDecoder {
     private static void bounded(DocumentNode node, String field, Long value, long largest, Duration window) {
         if (value != null && value > largest) {
             node.error(
-                    field,
-                    value + " is too large for window " + Durations.format(window) + "; write at most " + largest);
+                    field, value + " is too large for window " + Durations.format(window) + "; use at most " + largest);
         }
     }
 
@@ -65,7 +64,7 @@ final class LimitDecoder {
             String field = rate.queueSize() != null ? "queueSize" : rate.burst() != null ? "burst" : "limit";
             node.error(
                     "cost",
-                    cost + " is above what the limit ever allows; write at most " + rate.capacity() + " or raise rate."
+                    cost + " exceeds the capacity of the limit; use at most " + rate.capacity() + " or increase rate."
                             + field);
         }
         return cost;
@@ -86,7 +85,7 @@ final class LimitDecoder {
             if (!METHOD.matcher(methods.get(i)).matches()) {
                 node.error(
                         "methods[" + i + "]",
-                        '"' + methods.get(i) + "\" is no HTTP method; write capitals such as \"POST\"");
+                        '"' + methods.get(i) + "\" is not a valid HTTP method; use upper case, such as \"POST\"");
             }
         }
         return new When(
@@ -115,7 +114,8 @@ final class LimitDecoder {
     static void checkPaths(DocumentNode node, List<String> paths) {
         for (int i = 0; i < paths.size(); i++) {
             if (!paths.get(i).startsWith("/")) {
-                node.error("paths[" + i + "]", '"' + paths.get(i) + "\" is no path; write one that starts with '/'");
+                node.error(
+                        "paths[" + i + "]", '"' + paths.get(i) + "\" is not a valid path; a path must start with '/'");
             }
         }
     }

@@ -42,8 +42,8 @@ public record Network(String text, InetAddress address, int prefix) {
                 // Told below.
             }
         }
-        throw new IllegalArgumentException(
-                '"' + text + "\" is no network; write an address and a prefix length, such as 10.0.0.0/8 or fd00::/8");
+        throw new IllegalArgumentException('"' + text + "\" is not a valid CIDR block; use an address and a"
+                + " prefix length, such as 10.0.0.0/8 or fd00::/8");
     }
 
     /**

@@ -84,7 +84,7 @@ public final class PolicyDocuments {
         try {
             return MessageDigest.getInstance("SHA-256").digest(content);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
         }
     }
 
@@ -92,7 +92,7 @@ public final class PolicyDocuments {
         try {
             return mapper.writeValueAsString(value).getBytes(StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("records and maps are always written", e);
+            throw new IllegalStateException("cannot serialize the policy document", e);
         }
     }
 

@@ -44,13 +44,13 @@ public final class Sizes {
     public static long parse(String text) {
         Matcher matcher = QUANTITY.matcher(text == null ? "" : text);
         if (text != null && text.length() > LONGEST || !matcher.matches()) {
-            throw new IllegalArgumentException(
-                    '"' + text + "\" is no size; write bytes or a Kubernetes quantity such as \"4Ki\" or \"1Mi\"");
+            throw new IllegalArgumentException('"' + text + "\" is not a valid size; use a number of bytes or a"
+                    + " Kubernetes quantity such as \"4Ki\" or \"1Mi\"");
         }
         BigDecimal factor = BigDecimal.valueOf(matcher.group(2) == null ? 1L : FACTORS.get(matcher.group(2)));
         BigDecimal bytes = new BigDecimal(matcher.group(1)).multiply(factor);
         if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw new IllegalArgumentException('"' + text + "\" is too large; write at most \"8388607Ti\"");
+            throw new IllegalArgumentException('"' + text + "\" is too large; use at most \"8388607Ti\"");
         }
         return bytes.setScale(0, java.math.RoundingMode.CEILING).longValueExact();
     }

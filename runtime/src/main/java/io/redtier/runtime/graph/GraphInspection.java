@@ -56,7 +56,7 @@ public final class GraphInspection {
     public static boolean check(Object value) throws NotWholeException {
         GraphInspection inspection = new GraphInspection(value.getClass());
         if (value.getClass() == Object.class) {
-            throw inspection.problem("has no state but its identity; return a value");
+            throw inspection.problem("is a plain Object without state; return a value type instead");
         }
         try {
             inspection.visit(value);
@@ -181,7 +181,8 @@ public final class GraphInspection {
                 : Optional.empty();
         if (altered.isPresent()) {
             path.addLast('.' + altered.get());
-            throw problem("is changed again by the record's constructor; compute it in a factory method instead");
+            throw problem("is modified again by the record's constructor when it is"
+                    + " read back; compute it in a factory method instead");
         }
         if (Reconstruction.isAlteredJsonTree(value)) {
             throw problem("is a JSON tree whose numbers would change their type; return a record instead");
@@ -233,8 +234,8 @@ public final class GraphInspection {
     }
 
     private NotWholeException notLoaded() {
-        return problem(
-                "is loaded lazily, which a cached copy could not do; fetch it before returning, or return a record");
+        return problem("is loaded lazily, which is not possible in a cached copy;"
+                + " fetch it before returning, or return a record");
     }
 
     private NotWholeException notStorable(Class<?> type) {

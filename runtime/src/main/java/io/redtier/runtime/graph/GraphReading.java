@@ -67,7 +67,7 @@ final class GraphReading implements ObjectResolver, UnmarshallingObjectInputFilt
 
     private void weigh(Object container, long elements) {
         if (elements > MAX_NESTED_ELEMENTS) {
-            throw new IllegalStateException("its collections are nested too often");
+            throw new IllegalStateException("the entry has too many nested collection elements");
         }
         nestedElements.put(container, elements);
     }

@@ -90,7 +90,8 @@ public final class ObjectGraphs {
             reading.rehash();
             return value;
         } catch (ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError | OutOfMemoryError e) {
-            throw new InvalidObjectException("reading it threw " + e.getClass().getName());
+            throw new InvalidObjectException(
+                    "reading the entry threw " + e.getClass().getName());
         }
     }
 

@@ -41,13 +41,14 @@ final class VersionedClasses extends SimpleClassResolver {
             type = Class.forName(
                     separator < 0 ? versionedName : versionedName.substring(0, separator), false, getClassLoader());
         } catch (ClassNotFoundException e) {
-            throw new InvalidClassException("the entry names a class that this application lacks");
+            throw new InvalidClassException("the entry refers to a class that is not on this application's class path");
         }
         if (restricted && !allowed.allows(type)) {
-            throw new InvalidClassException(type.getName(), "an unsigned entry may not name this class");
+            throw new InvalidClassException(type.getName(), "this class is not allowed in an unsigned entry");
         }
         if (!ClassTraits.of(type).versionedName().equals(versionedName)) {
-            throw new InvalidClassException(type.getName(), "its fields have changed since the entry was stored");
+            throw new InvalidClassException(
+                    type.getName(), "the fields of the class have changed since the entry was stored");
         }
         resolved.put(versionedName, type);
         return type;

@@ -24,7 +24,7 @@ public final class TypedJson<T> {
             return json.writerFor(type).writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    whose + " cannot write a value of this type as JSON: " + e.getMessage(), e);
+                    whose + " cannot serialize a value of this type as JSON: " + e.getMessage(), e);
         }
     }
 
@@ -42,7 +42,7 @@ public final class TypedJson<T> {
                 throw shortage;
             }
             // The message of Jackson would quote the value.
-            throw new IOException("it is no JSON of " + type.toCanonical() + " ("
+            throw new IOException("the stored value is not valid JSON for " + type.toCanonical() + " ("
                     + e.getClass().getSimpleName() + ")");
         }
     }

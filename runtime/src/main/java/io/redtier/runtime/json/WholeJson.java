@@ -81,7 +81,7 @@ public final class WholeJson<T> {
         throw new NotWholeException(
                 value.getClass(),
                 lost.get(),
-                "does not survive as JSON of " + type.toCanonical()
+                "changes when it is serialized as JSON and read back as " + type.toCanonical()
                         + "; cache a record with exact property types, or configure the ObjectMapper for this type");
     }
 
@@ -130,7 +130,7 @@ public final class WholeJson<T> {
     }
 
     private IOException notOfType(String reason) {
-        return new IOException("it is no JSON of " + type.toCanonical() + " (" + reason + ")");
+        return new IOException("the stored value is not valid JSON for " + type.toCanonical() + " (" + reason + ")");
     }
 
     /** Whether {@code stored} is {@code json}, possibly followed by whitespace. */

@@ -15,7 +15,7 @@ public final class Digests {
         try {
             return MessageDigest.getInstance("SHA-256").digest(units.array());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
         }
     }
 

@@ -166,7 +166,8 @@ final class KeyIdentity {
                 || PRINTABLE.stream().anyMatch(printable -> printable.isInstance(key))) {
             return tagged(type.getName(), key.toString());
         }
-        throw new UnstableKeyException(type, "has no identity that other instances share", false);
+        throw new UnstableKeyException(
+                type, "has no identity that is the same in other instances of the application", false);
     }
 
     private String object(Object key, int depth) throws UnstableKeyException {
@@ -210,7 +211,7 @@ final class KeyIdentity {
         // Hibernate's lists are equal only to themselves, and are commonly passed for their elements.
         if (!key.equals(plain) && !LazyLoading.isHibernate(key.getClass())) {
             throw new UnstableKeyException(
-                    key.getClass(), "is a collection that compares more than its elements", false);
+                    key.getClass(), "is a collection whose equals compares more than its elements", false);
         }
     }
 

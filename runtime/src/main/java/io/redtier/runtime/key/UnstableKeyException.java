@@ -7,7 +7,7 @@ public final class UnstableKeyException extends Exception {
     UnstableKeyException(Class<?> type, String problem, boolean hasEquals) {
         super(
                 "a key of type " + type.getName() + " " + problem
-                        + "; use what identifies it as the key, such as key = \"#product.id\"",
+                        + "; use an identifying property as the key, such as key = \"#product.id\"",
                 null,
                 false,
                 false);

@@ -21,7 +21,7 @@ final class ValueObjects {
             try {
                 return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
             } catch (NoSuchMethodException e) {
-                throw new IllegalStateException("every class has equals", e);
+                throw new IllegalStateException("cannot find the equals method of the key's class", e);
             }
         }
     };

@@ -200,11 +200,11 @@ public final class ScriptedRateLimiter implements RateLimiter {
     LimitCall single(ActivePolicy active, String limit, String subject, long cost) {
         if (subject == null || subject.isEmpty()) {
             throw new IllegalArgumentException(
-                    "subject of limit \"" + limit + "\" is empty; give who is to be counted");
+                    "subject of limit \"" + limit + "\" is empty; pass the user or client to count");
         }
         if (cost < 1) {
             throw new IllegalArgumentException(
-                    "cost " + cost + " of limit \"" + limit + "\" is below 1; give 1 or more");
+                    "cost " + cost + " of limit \"" + limit + "\" is out of range; use 1 or more");
         }
         // Unknown names are refused by the policy, which knows the others.
         active.limit(limit);
@@ -227,7 +227,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
 
     private List<Decision.Limit> withoutRedis(
             String cluster, List<LimitCall> calls, Mode mode, RedisUnavailableException cause) {
-        LOG.debug("limits are decided without Redis", cause);
+        LOG.debug("Redis is unavailable, so rate limits are decided locally", cause);
         return fallback.decide(calls, policies.instances(cluster), mode == Mode.COUNT);
     }
 
@@ -271,7 +271,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
             try {
                 ask(active.redis(group.getKey().cluster()), group.getValue(), Mode.REFUND);
             } catch (RedisUnavailableException e) {
-                LOG.debug("a request stays counted", e);
+                LOG.debug("could not refund a request, so it still counts against its rate limit", e);
                 all = false;
             }
         }

@@ -124,7 +124,7 @@ final class Lease implements LockHandle {
                 return checkHeld() ? Math.min(third(), RETRY_NANOS) : -1;
             }
             if (!isOne(reply)) {
-                lose("another owner has it in Redis");
+                lose("another owner holds it in Redis");
                 return -1;
             }
             if (state == State.LOST) {
@@ -256,7 +256,8 @@ final class Lease implements LockHandle {
     @Override
     public void onLost(Runnable listener) {
         if (listener == null) {
-            throw new IllegalArgumentException("the callback of a lost lock is null; give what stops the work");
+            throw new IllegalArgumentException(
+                    "the callback for a lost lock must not be null; pass a callback that stops the work");
         }
         boolean stillHeld;
         synchronized (this) {
@@ -295,7 +296,7 @@ final class Lease implements LockHandle {
         }
         last.previous().forEach(previous -> issuer.release(previous, last.owner()));
         if (!issuer.release(last.lock(), last.owner()) && now - last.deadline() > 0) {
-            LOG.warn("the lock {} had expired before it was released; is its lease too short?", key());
+            LOG.warn("the lock {} expired before it was released; its lease may be too short", key());
         }
     }
 }

@@ -212,7 +212,7 @@ public final class LeaseLock implements Lock, Lease.Issuer {
 
     private LockAcquisition.Attempt attempt(Location location, String key) {
         if (services.maintenance().isClosed()) {
-            throw new IllegalStateException("this Redtier is closed, so it hands out no locks");
+            throw new IllegalStateException("this Redtier instance is closed, so no lock can be acquired");
         }
         return acquisition.attempt(location.lock(), location.policy(), key);
     }

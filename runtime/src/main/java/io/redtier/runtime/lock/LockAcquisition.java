@@ -149,8 +149,8 @@ final class LockAcquisition {
                 orphans.releaseEventually(lock, owner);
                 throw new RedisUnavailableException(
                         policy.cluster(),
-                        "it took longer to answer than the lease of lock \"" + name + "\", " + policy.lease()
-                                + "; raise the lease",
+                        "the reply took longer than the lease of lock \"" + name + "\" (" + policy.lease()
+                                + "); increase the lease",
                         null);
             }
         }

@@ -93,7 +93,7 @@ public final class LockMaintenance {
             try {
                 return executor.schedule(task, Math.max(0, nanos), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("leases are left to expire, since this Redtier is closed");
+                LOG.debug("this Redtier instance is closed, so lock leases are left to expire");
                 return null;
             } catch (OutOfMemoryError e) {
                 // Nothing else would run the action.
@@ -143,7 +143,7 @@ public final class LockMaintenance {
                 work();
             } catch (RuntimeException | Error e) {
                 // Such as a temporary lack of memory. Nothing else would run the queue again.
-                LOG.error("the maintenance of locks failed, trying again", e);
+                LOG.error("lock maintenance failed, retrying", e);
                 Future<?> unused = after(RETRY_NANOS, this::run);
             }
         }
@@ -159,7 +159,7 @@ public final class LockMaintenance {
                     next = send(due, next);
                 }
             } catch (RuntimeException | Error e) {
-                LOG.error("a batch for locks failed, trying again", e);
+                LOG.error("a batch of lock maintenance calls failed, retrying", e);
                 due.subList(next, due.size()).forEach(task -> reschedule(task, RETRY_NANOS));
             } finally {
                 end();
@@ -237,7 +237,7 @@ public final class LockMaintenance {
             try {
                 return PipelinedCalls.eval(redis, calls, () -> {});
             } catch (RuntimeException | Error e) {
-                LOG.error("a round trip for locks failed, trying again", e);
+                LOG.error("a round trip for lock maintenance failed, retrying", e);
                 return Collections.nCopies(
                         calls.size(), new RedisUnavailableException("of a lock", String.valueOf(e), e));
             }
@@ -248,7 +248,7 @@ public final class LockMaintenance {
             try {
                 reschedule = task.onReply(reply);
             } catch (RuntimeException | Error e) {
-                LOG.error("handling a reply for a lock failed, trying again", e);
+                LOG.error("handling a reply for a lock failed, retrying", e);
             }
             if (reschedule >= 0) {
                 reschedule(task, reschedule);

@@ -72,7 +72,7 @@ final class OrphanedLockOwners {
         try {
             return lock.release(owner);
         } catch (RedisUnavailableException e) {
-            LOG.warn("the lock {} is released once Redis answers: {}", lock.key(), e.getMessage());
+            LOG.warn("the lock {} will be released when Redis is available again: {}", lock.key(), e.getMessage());
             add(lock, owner);
             return true;
         }

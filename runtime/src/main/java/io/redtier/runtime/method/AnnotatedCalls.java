@@ -54,11 +54,10 @@ public final class AnnotatedCalls {
      */
     public static void check(Locked lock, Method method) {
         if (LAZY.contains(method.getReturnType().getPackageName())) {
-            throw new IllegalStateException("@Locked(\"" + lock.value() + "\") on " + method + ": the lock would be"
-                    + " released before the " + method.getReturnType().getSimpleName()
-                    + " begins; return a CompletionStage, or take the lock within by Redtier.asyncLock(\""
-                    + lock.value()
-                    + "\")");
+            throw new IllegalStateException("@Locked(\"" + lock.value() + "\") on " + method
+                    + ": the lock would be released before the "
+                    + method.getReturnType().getSimpleName() + " starts; return a CompletionStage, or acquire the lock"
+                    + " inside the method with Redtier.asyncLock(\"" + lock.value() + "\")");
         }
     }
 
@@ -93,7 +92,7 @@ public final class AnnotatedCalls {
 
     private void report(RateLimited limit, UnknownPolicyException cause) {
         if (unknownLimits.add(limit.value())) {
-            LOG.warn("@RateLimited(\"{}\") limits nothing: {}", limit.value(), cause.getMessage());
+            LOG.warn("@RateLimited(\"{}\") has no effect: {}", limit.value(), cause.getMessage());
         }
     }
 

@@ -81,7 +81,7 @@ public final class KeyText {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
         }
     }
 
@@ -113,8 +113,9 @@ public final class KeyText {
                 || key.getClass().getPackageName().equals("java.time")) {
             return key.toString();
         }
-        throw new IllegalArgumentException("a " + key.getClass().getName()
-                + " is no key that several processes share; name what identifies it, such as key = \"#product.id\"");
+        throw new IllegalArgumentException(
+                "a " + key.getClass().getName() + " cannot be used as a key across processes; use an"
+                        + " identifying property, such as key = \"#product.id\"");
     }
 
     private static Object value(RecordComponent part, Record record) {
@@ -123,7 +124,7 @@ public final class KeyText {
             return part.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(
-                    "a key can't be read from " + record.getClass().getName(), e);
+                    "cannot read a key from " + record.getClass().getName(), e);
         }
     }
 }

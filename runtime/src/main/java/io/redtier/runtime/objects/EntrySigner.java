@@ -39,7 +39,7 @@ final class EntrySigner {
                 mac.update(label);
                 return Arrays.copyOf(mac.doFinal(body), LENGTH);
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+                throw new IllegalStateException("this Java runtime does not provide " + ALGORITHM, e);
             }
         }
     }

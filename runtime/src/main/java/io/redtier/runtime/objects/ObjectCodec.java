@@ -98,13 +98,13 @@ final class ObjectCodec {
             return decodeUnlabeled(key, entry);
         }
         if (label.key() != Digests.fingerprint(key.identity())) {
-            throw new IOException("it belongs to another key");
+            throw new IOException("the entry belongs to another key");
         }
         if (entry.isAbsence()) {
             boolean applies = label.shape() == declaredFingerprint
                     || label.shape() == ANY_TYPE
                     || declaredFingerprint == ANY_TYPE;
-            require(applies, "a method of another type found nothing");
+            require(applies, "the entry is an empty result of a method with another return type");
             return conforming(null);
         }
         if (entry.form() == Form.OBJECTS) {
@@ -116,7 +116,7 @@ final class ObjectCodec {
                     : conforming(value);
         }
         JsonType type = jsonTypes.find(label.shape(), label.name(), declaredJson);
-        require(type != null, "its type is unknown, or has changed");
+        require(type != null, "the type of the entry is unknown or has changed");
         // The shape does not cover what annotations or a naming strategy make of the fields.
         Object value = type.isShapeComplete()
                 ? type.json().readTrusted(entry.body())
@@ -129,7 +129,7 @@ final class ObjectCodec {
         require(
                 signing == null
                         || MessageDigest.isEqual(signing.sign(cache, label.unsigned(), body), label.signature()),
-                "it is not signed with this application's key");
+                "the entry is not signed with this application's key");
         return graphs.read(body, signing != null);
     }
 
@@ -137,12 +137,12 @@ final class ObjectCodec {
     private Object decodeUnlabeled(CacheKey key, LabeledEntry entry) throws IOException {
         require(
                 entry.form() == Form.JSON && key.isSimple() && declaredJson != null && declaredJson.trustsUnlabeled(),
-                "it has no label, and its key or type could be ambiguous");
+                "the entry has no label, so its key or type could be ambiguous");
         return conforming(declaredJson.json().read(entry.body()));
     }
 
     private Object conforming(Object value) throws IOException {
-        require(TypeConformance.conforms(value, declared), "it is of another type");
+        require(TypeConformance.conforms(value, declared), "the entry has another type");
         return value;
     }
 

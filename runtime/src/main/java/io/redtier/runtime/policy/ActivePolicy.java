@@ -99,8 +99,9 @@ public record ActivePolicy(PolicyDocument document, Map<String, RedisConnection>
                     "CachePolicy", chosen == null ? "<the only one>" : chosen, places.keySet());
         }
         if (places.get(chosen).size() > 1) {
-            throw new IllegalStateException("CachePolicy " + chosen + " uses several Redis clusters, so it cannot say"
-                    + " where other data belongs; give what lies elsewhere a policy of its own");
+            throw new IllegalStateException(
+                    "CachePolicy " + chosen + " uses several Redis clusters, so the cluster for other data is"
+                            + " ambiguous; use a separate policy for each Redis cluster");
         }
         return places.get(chosen).iterator().next();
     }

@@ -99,7 +99,7 @@ final class PolicyFeed implements AutoCloseable {
         try {
             redis.subscribe(KeySchema.policyChannel(document().workload()), this::fetchAll, this::fetchAll);
         } catch (RedisUnavailableException e) {
-            LOG.debug("no subscription to policies on {} for now", cluster, e);
+            LOG.debug("could not subscribe to policy changes on {}, retrying", cluster, e);
         } catch (RuntimeException | Error e) {
             // No exception may end the feed.
             LOG.warn("the subscription to policies on {} ended, resubscribing", cluster, e);
@@ -138,7 +138,7 @@ final class PolicyFeed implements AutoCloseable {
             try {
                 heartbeat.tell(document().workload(), null, store.report(unfinished));
             } catch (RedisUnavailableException e) {
-                LOG.debug("nothing can be told to {}, which was left, for now", cluster, e);
+                LOG.debug("could not report unfinished work to the previously used Redis cluster {}", cluster, e);
             }
         }
     }
@@ -162,9 +162,9 @@ final class PolicyFeed implements AutoCloseable {
             json.ifPresent(found -> store.offer(this, found));
             tell();
         } catch (RedisUnavailableException e) {
-            LOG.debug("no policy from {} for now", cluster, e);
+            LOG.debug("could not fetch the policy from {}, retrying", cluster, e);
         } catch (RuntimeException | Error e) {
-            LOG.warn("taking the policy of {} failed, trying again", cluster, e);
+            LOG.warn("applying the policy from {} failed, retrying", cluster, e);
         }
     }
 
@@ -232,7 +232,7 @@ final class PolicyFeed implements AutoCloseable {
                 heartbeat.leave(document().workload());
             }
         } catch (RuntimeException e) {
-            LOG.debug("the report on {} is left to expire", cluster, e);
+            LOG.debug("could not remove the instance report from {}; it will expire", cluster, e);
         }
     }
 

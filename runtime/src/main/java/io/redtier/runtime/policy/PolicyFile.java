@@ -35,7 +35,7 @@ public final class PolicyFile {
             last = new byte[0];
         } catch (IOException | RuntimeException e) {
             // Unchecked exceptions, too: the periodic check must go on.
-            store.refuse(file.toString(), "cannot be taken: " + e);
+            store.refuse(file.toString(), "cannot be loaded: " + e);
         }
     }
 }

@@ -191,7 +191,7 @@ public final class PolicyStore implements AutoCloseable {
             try {
                 listener.accept(document);
             } catch (RuntimeException e) {
-                LOG.error("a listener to policy changes failed; the others are still called", e);
+                LOG.error("a policy change listener failed; the other listeners are still called", e);
             }
         }
     }
@@ -210,7 +210,11 @@ public final class PolicyStore implements AutoCloseable {
             before = errors.put(source, source + ": " + problem);
         }
         if (!(source + ": " + problem).equals(before)) {
-            LOG.warn("the policy document of {} is refused, generation {} stays: {}", source, generation(), problem);
+            LOG.warn(
+                    "the policy document from {} was rejected, and generation {} stays in effect: {}",
+                    source,
+                    generation(),
+                    problem);
             meters.counter("redtier.document.errors").increment();
             feeds.values().forEach(PolicyFeed::wake);
         }
@@ -222,8 +226,8 @@ public final class PolicyStore implements AutoCloseable {
         if (outcome == Precedence.Outcome.CONFLICT) {
             refuse(
                     source,
-                    "generation " + offered.generation() + " is in force already with other content (revision "
-                            + present.revision() + "); raise the generation with each change");
+                    "generation " + offered.generation() + " is already in effect with different content (revision "
+                            + present.revision() + "); increase the generation with each change");
         } else if (outcome == Precedence.Outcome.KEEP) {
             errors.remove(source);
         }

@@ -9,9 +9,8 @@ import java.util.Optional;
  * accepted before there was a signing key, the operator's wins with a lower generation, too. Not thread-safe.
  */
 final class Precedence {
-    private static final String NOT_SIGNED =
-            "it is not signed with this workload's key: somebody else than the operator"
-                    + " wrote it, or a new key is yet to be mounted";
+    private static final String NOT_SIGNED = "the document is not signed with this workload's key: either the"
+            + " operator did not write it, or a new key is not mounted yet";
 
     /** The highest generation that is surely the operator's. */
     private long vouched = -1;
@@ -40,7 +39,7 @@ final class Precedence {
         }
         return offered.generation() <= PolicyDocument.HIGHEST_GENERATION
                 ? Optional.empty()
-                : Optional.of("generation " + offered.generation() + " is too high to be the operator's");
+                : Optional.of("generation " + offered.generation() + " is too high to have come from the operator");
     }
 
     /**

@@ -24,9 +24,9 @@ final class JobCodec<T> {
     QueueStore.Sent encode(NewJob<? extends T> job) {
         byte[] payload = json.write(job.payload());
         if (payload.length > LARGEST_PAYLOAD) {
-            throw new IllegalArgumentException("the payload of job \"" + job.id() + "\" for queue \"" + queue
-                    + "\" has " + payload.length + " bytes as JSON; at most " + LARGEST_PAYLOAD
-                    + " fit, so store it elsewhere and queue where it is");
+            throw new IllegalArgumentException("the payload of job \"" + job.id() + "\" for queue \"" + queue + "\" is "
+                    + payload.length + " bytes as JSON, but the maximum is " + LARGEST_PAYLOAD
+                    + "; store the data elsewhere and enqueue a reference to it");
         }
         return new QueueStore.Sent(job.id(), payload, job.delay());
     }
@@ -40,7 +40,7 @@ final class JobCodec<T> {
         try {
             return EVENTS.writeValueAsBytes(event);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("records are always written", e);
+            throw new IllegalStateException("cannot serialize the job event", e);
         }
     }
 
@@ -49,7 +49,7 @@ final class JobCodec<T> {
         try {
             return EVENTS.readValue(text, JobEvent.class);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("no event of a queue: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("not a valid queue event: " + e.getOriginalMessage(), e);
         }
     }
 }

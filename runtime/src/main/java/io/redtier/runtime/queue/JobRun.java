@@ -26,7 +26,7 @@ final class JobRun<T> {
     /** After the visibility timeout, gives up an end that a reachable Redis has refused this often. */
     private static final int MAX_REFUSALS = 10;
 
-    private static final String END = "the end of";
+    private static final String END = "the result of";
 
     private final String queue;
     private final Site site;
@@ -75,11 +75,16 @@ final class JobRun<T> {
         JobEvent.Type result = finish(error);
         if (result == null) {
             meters.lost();
-            LOG.warn("job {} of queue \"{}\" ended after it had been given to another worker", claimed.id(), queue);
+            LOG.warn(
+                    "job {} of queue \"{}\" finished after it had been reassigned to another worker",
+                    claimed.id(),
+                    queue);
             return null;
         }
         meters.ended(result, System.nanoTime() - started);
-        return turn != null && persist("what comes after", this::beginNext) && turn.next() != null ? turn : null;
+        return turn != null && persist("the start of the job after", this::beginNext) && turn.next() != null
+                ? turn
+                : null;
     }
 
     private boolean beginNext() {
@@ -132,10 +137,10 @@ final class JobRun<T> {
                 claimed.attempt(),
                 claimed.id(),
                 queue,
-                last ? "failed for good" : spared ? "is given back" : "failed",
+                last ? "failed permanently" : spared ? "was returned to the queue" : "failed",
                 JobErrors.describe(
                         error, stop, claimed.exhausted(), site.policy().visibilityTimeout()));
-        LOG.debug("the error of job {}", claimed.id(), error);
+        LOG.debug("job {} failed with this error", claimed.id(), error);
         return result;
     }
 
@@ -147,7 +152,7 @@ final class JobRun<T> {
                 return turn.complete(claimed, keep, event(JobEvent.Type.Completed, null));
             }
         } catch (RuntimeException | Error e) {
-            LOG.debug("the end of job {} is told once more", claimed.id(), e);
+            LOG.debug("could not record the completion of job {}, retrying", claimed.id(), e);
         }
         return persist(END, () -> site.store().complete(claimed, keep, event(JobEvent.Type.Completed, null)));
     }
@@ -181,7 +186,12 @@ final class JobRun<T> {
                 refusals = site.store().redis().current().isReachable() ? refusals + 1 : 0;
                 boolean refused = refusals > MAX_REFUSALS && now - deadline >= 0;
                 if (abandoned || refused || now - end >= 0 || !pause()) {
-                    LOG.warn("{} job {} of queue \"{}\" is not noted: {}", what, claimed.id(), queue, e.getMessage());
+                    LOG.warn(
+                            "{} job {} of queue \"{}\" could not be recorded in Redis: {}",
+                            what,
+                            claimed.id(),
+                            queue,
+                            e.getMessage());
                     return false;
                 }
             }
@@ -261,7 +271,7 @@ final class JobRun<T> {
         @Override
         public void progress(int percent) {
             if (percent < 0 || percent > 100) {
-                throw new IllegalArgumentException("progress " + percent + " is out of range; give 0 to 100");
+                throw new IllegalArgumentException("progress " + percent + " is out of range; use 0 to 100");
             }
             progress = percent;
             extend(percent);

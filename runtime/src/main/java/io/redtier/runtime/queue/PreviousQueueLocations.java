@@ -48,7 +48,7 @@ final class PreviousQueueLocations {
     /** Claims from the current location. Each location has its own reservation, so that none delays another. */
     JobReservation intakeOf(Site now) {
         if (site != null && !isSame(site, now)) {
-            LOG.info("queue \"{}\" has moved; jobs left at {} are still run", queue, base(site));
+            LOG.info("queue \"{}\" has moved; jobs that remain at {} are still processed", queue, base(site));
             formers.removeIf(previous -> isSame(previous.site, now));
             formers.add(new Former(site, jobReservation));
             jobReservation = new JobReservation();
@@ -96,8 +96,8 @@ final class PreviousQueueLocations {
                 formers.remove(previous);
                 if (previous.problem != null) {
                     LOG.warn(
-                            "jobs of queue \"{}\" that may be left at {} are out of reach, and are not done until its"
-                                    + " policy names that place again: {}",
+                            "queue \"{}\" may have jobs left at {}, which is unreachable; they are not"
+                                    + " processed until the policy refers to that location again: {}",
                             queue,
                             base(previous.site),
                             previous.problem);

@@ -112,7 +112,7 @@ public final class StreamQueue<T> implements Queue<T> {
     @Override
     public Workers work(JobHandler<? super T> handler) {
         if (handler == null) {
-            throw new IllegalArgumentException("the handler of queue \"" + name + "\" is null; give what does a job");
+            throw new IllegalArgumentException("the handler of queue \"" + name + "\" must not be null");
         }
         store();
         StreamWorkers<T> workers = new StreamWorkers<>(
@@ -131,7 +131,7 @@ public final class StreamQueue<T> implements Queue<T> {
     public List<JobInfo<T>> dead(int skip, int count) {
         if (skip < 0 || count < 1 || count > MOST_JOBS) {
             throw new IllegalArgumentException("skip " + skip + " or count " + count
-                    + " is out of range; give a skip of 0 or more and a count of 1 to " + MOST_JOBS);
+                    + " is out of range; use a skip of 0 or more and a count of 1 to " + MOST_JOBS);
         }
         return reader().dead(skip, count).stream().map(this::info).toList();
     }
@@ -141,7 +141,7 @@ public final class StreamQueue<T> implements Queue<T> {
         try {
             payload = job.payload() == null ? null : codec.decode(job.payload());
         } catch (IOException e) {
-            LOG.debug("job {} of queue \"{}\": {}", job.id(), name, e.getMessage());
+            LOG.debug("cannot decode the payload of job {} of queue \"{}\": {}", job.id(), name, e.getMessage());
         }
         return new JobInfo<>(
                 job.id(),
@@ -171,7 +171,7 @@ public final class StreamQueue<T> implements Queue<T> {
     @Override
     public Listening onEvent(Consumer<JobEvent> listener) {
         if (listener == null) {
-            throw new IllegalArgumentException("the listener of queue \"" + name + "\" is null; give one");
+            throw new IllegalArgumentException("the listener of queue \"" + name + "\" must not be null");
         }
         store();
         Subscription subscription =

@@ -90,7 +90,8 @@ final class StreamWorkers<T> implements Workers {
             places.latest().begin(this::start);
         } catch (RuntimeException | Error e) {
             LOG.warn(
-                    "jobs of queue \"{}\" that were about to begin are left to their timeout: {}",
+                    "claimed jobs of queue \"{}\" could not be started;"
+                            + " they are retried after visibilityTimeout: {}",
                     queue,
                     e.getMessage());
         } finally {
@@ -110,7 +111,7 @@ final class StreamWorkers<T> implements Workers {
             pause(pause);
         } catch (InterruptedException | RuntimeException | Error e) {
             try {
-                LOG.error("claiming jobs of queue \"{}\" failed, trying again", queue, e);
+                LOG.error("claiming jobs of queue \"{}\" failed, retrying", queue, e);
             } catch (RuntimeException | Error unsaid) {
                 // Not even logging works.
             }
@@ -238,7 +239,7 @@ final class StreamWorkers<T> implements Workers {
     private void trouble(String message) {
         nextJobs.giveFrom(null);
         if (!troubled) {
-            LOG.warn("no jobs of queue \"{}\" for now: {}", queue, message);
+            LOG.warn("could not claim jobs of queue \"{}\", retrying: {}", queue, message);
         }
         troubled = true;
     }

@@ -110,7 +110,7 @@ final class Batch {
     private static Object read(Connection connection, long deadline) {
         long left = deadline - System.nanoTime();
         if (left <= 0) {
-            throw new JedisConnectionException("the calls sent before took all the time");
+            throw new JedisConnectionException("timed out waiting for the replies to earlier calls");
         }
         int millis = Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(left) + 1);
         if (connection.getSoTimeout() != millis) {

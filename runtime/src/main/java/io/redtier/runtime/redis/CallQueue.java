@@ -79,7 +79,9 @@ final class CallQueue {
         } catch (RejectedExecutionException | OutOfMemoryError e) {
             // Another sender takes them along. Without one, nobody else would tell the callers.
             if (inFlight.decrementAndGet() == 0) {
-                failAll(new IllegalStateException("this Redtier is closed, or there are too many threads", e), 0);
+                failAll(
+                        new IllegalStateException("this Redtier instance is closed, or there are too many threads", e),
+                        0);
             }
         }
     }

@@ -15,7 +15,7 @@ final class CallerFailures {
     /** The thread that sent the calls of others was interrupted: the outcome of these calls is unknown. */
     static final class SenderInterrupted extends RuntimeException {
         SenderInterrupted(Throwable cause) {
-            super("the thread that was to send it broke off", cause);
+            super("the thread that was sending the call was interrupted or failed", cause);
         }
     }
 

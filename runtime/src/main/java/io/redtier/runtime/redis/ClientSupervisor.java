@@ -35,7 +35,7 @@ final class ClientSupervisor implements AutoCloseable {
 
     private volatile UnifiedJedis client;
     private volatile boolean suspected = true;
-    private volatile String lastError = "no answer yet";
+    private volatile String lastError = "no response yet";
     private volatile boolean closed;
     private CompletableFuture<Void> repair = CompletableFuture.completedFuture(null);
     private long lastAttempt = System.nanoTime() - PAUSE_NANOS;
@@ -96,13 +96,13 @@ final class ClientSupervisor implements AutoCloseable {
                 running.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
                 ended = true;
             } catch (TimeoutException e) {
-                LOG.debug("Redis cluster {} is still being connected to", cluster);
+                LOG.debug("still connecting to Redis cluster {}", cluster);
                 ended = true;
             } catch (InterruptedException e) {
                 // Else the call would fail at once, as if Redis were down.
                 interrupted = true;
             } catch (ExecutionException e) {
-                throw new IllegalStateException("an attempt to connect reports its errors itself", e);
+                throw new IllegalStateException("unexpected error in a connection attempt", e);
             }
         }
         if (interrupted) {
@@ -131,7 +131,7 @@ final class ClientSupervisor implements AutoCloseable {
                         TimeUnit.NANOSECONDS);
                 repair = started;
             } catch (RejectedExecutionException e) {
-                LOG.debug("Redis cluster {} was closed meanwhile", cluster);
+                LOG.debug("the client for Redis cluster {} was closed in the meantime", cluster);
             }
         }
     }
@@ -163,7 +163,7 @@ final class ClientSupervisor implements AutoCloseable {
             // The next attempt may succeed: no exception may end this task.
             suspected = true;
             lastError = String.valueOf(e.getMessage());
-            LOG.debug("Redis cluster {} cannot be connected to", cluster, e);
+            LOG.debug("cannot connect to Redis cluster {}", cluster, e);
             closeQuietly(fresh);
         } finally {
             synchronized (monitor) {

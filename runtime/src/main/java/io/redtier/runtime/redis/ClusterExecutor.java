@@ -87,7 +87,7 @@ final class ClusterExecutor implements CommandExecutor {
         HostAndPort address = cluster.getNode(slot);
         if (address == null) {
             refreshSoon();
-            throw new NodeFailedException("no node has slot " + slot);
+            throw new NodeFailedException("no Redis node serves slot " + slot);
         }
         return executeWithRedirections(command, slot, address);
     }
@@ -248,7 +248,7 @@ final class ClusterExecutor implements CommandExecutor {
             try {
                 Future<?> unused = refresher.schedule(this::refresh, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the client was closed meanwhile");
+                LOG.debug("the client was closed in the meantime");
             }
         }
     }
@@ -262,7 +262,7 @@ final class ClusterExecutor implements CommandExecutor {
             nodes.keepOnly(present);
         } catch (RuntimeException | Error e) {
             // The next failed call tries again.
-            LOG.debug("where the slots are cannot be asked now", e);
+            LOG.debug("could not refresh the slot map", e);
         }
         // Without traffic, a node that has recovered would stay suspended.
         nodes.suspended().forEach(name -> probe(node(HostAndPort.from(name))));

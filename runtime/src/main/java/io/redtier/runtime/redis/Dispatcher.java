@@ -132,7 +132,8 @@ final class Dispatcher {
             }
             long now = System.nanoTime();
             if (now - turn >= 0 && own.giveUp()) {
-                throw new JedisException("no connection became free", new NoSuchElementException("all are in use"));
+                throw new JedisException(
+                        "no connection became free", new NoSuchElementException("all connections are in use"));
             }
             if (now - end >= 0 && own.isTaken()) {
                 // The sender should have timed out; if it hangs, its callers must not.

@@ -68,13 +68,13 @@ final class GuardedCalls {
             breaker.abstained();
             return unavailable(
                     settings.sharing()
-                            ? "the calls before it took too long"
-                            : "all " + settings.maxConnections() + " connections are in use; allow more",
+                            ? "timed out waiting for earlier calls"
+                            : "all " + settings.maxConnections() + " connections are in use; increase maxConnections",
                     e);
         }
         if (CallerFailures.isCausedByCaller(e)) {
             breaker.abstained();
-            return unavailable("the call was broken off by an interrupt or an error of its thread", e);
+            return unavailable("the call was aborted by an interrupt or an error in its thread", e);
         }
         breaker.failed(started, e);
         supervisor.suspect(e);

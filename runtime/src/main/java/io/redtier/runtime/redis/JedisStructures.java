@@ -123,7 +123,7 @@ final class JedisStructures {
 
         private static long checked(long bit) {
             if (bit < 0 || bit > LARGEST_BIT) {
-                throw new IllegalArgumentException("bit " + bit + " is out of range; give 0 to " + LARGEST_BIT);
+                throw new IllegalArgumentException("bit " + bit + " is out of range; use 0 to " + LARGEST_BIT);
             }
             return bit;
         }

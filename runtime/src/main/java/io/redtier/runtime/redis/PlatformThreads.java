@@ -84,7 +84,7 @@ final class PlatformThreads {
         try {
             return (boolean) IS_VIRTUAL.invokeExact(thread);
         } catch (Throwable e) {
-            throw new IllegalStateException("a thread does not say what it is", e);
+            throw new IllegalStateException("cannot determine whether the thread is virtual", e);
         }
     }
 }

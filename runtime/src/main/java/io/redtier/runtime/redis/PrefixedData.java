@@ -61,7 +61,7 @@ public final class PrefixedData implements RedisData {
         for (int from = 0; from < calls.size(); from += CALLS_AT_ONCE) {
             List<ScriptBatch.Call> some = calls.subList(from, Math.min(from + CALLS_AT_ONCE, calls.size()));
             added +=
-                    translateErrors("one of the names holds", () -> ScriptBatch.run(place.redis(), ADD_EXISTING, some))
+                    translateErrors("one of the keys holds", () -> ScriptBatch.run(place.redis(), ADD_EXISTING, some))
                             .stream()
                             .mapToLong(reply -> (Long) reply)
                             .sum();
@@ -111,7 +111,7 @@ public final class PrefixedData implements RedisData {
 
     @Override
     public boolean expire(String name, Duration after) {
-        long millis = atLeastOne("after, in ms,", after.toMillis());
+        long millis = atLeastOne("the expiry in ms", after.toMillis());
         return key(name).call(Repeat.PATIENT, (redis, key) -> redis.pexpire(key, millis)) > 0;
     }
 
@@ -129,7 +129,7 @@ public final class PrefixedData implements RedisData {
             String reply =
                     e.getCause() == null ? "" : String.valueOf(e.getCause().getMessage());
             if (reply.contains("WRONGTYPE") || reply.contains("not an integer")) {
-                throw new IllegalStateException(who + " another kind of data; use another name, or delete it", e);
+                throw new IllegalStateException(who + " another data type; use another name, or delete the key", e);
             }
             throw e;
         }
@@ -141,7 +141,7 @@ public final class PrefixedData implements RedisData {
 
     static long atLeast(long least, String what, long number) {
         if (number < least) {
-            throw new IllegalArgumentException(what + " is " + number + "; give " + least + " or more");
+            throw new IllegalArgumentException(what + " is " + number + "; use " + least + " or more");
         }
         return number;
     }
@@ -155,8 +155,8 @@ public final class PrefixedData implements RedisData {
         if (name == null || name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
             throw new IllegalArgumentException(
                     name == null || name.isEmpty()
-                            ? "the name is empty; give one of 1 to " + MAX_NAME_LENGTH + " characters"
-                            : "the name has " + name.length() + " characters; give one of at most " + MAX_NAME_LENGTH);
+                            ? "the name is empty; use 1 to " + MAX_NAME_LENGTH + " characters"
+                            : "the name has " + name.length() + " characters; use at most " + MAX_NAME_LENGTH);
         }
     }
 
@@ -175,14 +175,14 @@ public final class PrefixedData implements RedisData {
         Object eval(Script script, String other, List<byte[]> arguments) {
             check(other);
             if (other.equals(name)) {
-                throw new IllegalArgumentException("\"" + other + "\" is the same name; give another one");
+                throw new IllegalArgumentException("both names are \"" + other + "\"; use two different names");
             }
             return at((redis, key) -> {
                 String second = places.get().keyPrefix() + other;
                 if (redis.slot(key) != redis.slot(second)) {
-                    throw new IllegalArgumentException(
-                            "\"" + name + "\" and \"" + other + "\" are in different slots of the"
-                                    + " Redis Cluster; let both names have the same part in braces, such as {points}");
+                    throw new IllegalArgumentException("\"" + name + "\" and \"" + other
+                            + "\" are in different slots of the Redis Cluster; put the"
+                            + " same hash tag in both names, such as {points}");
                 }
                 return redis.eval(script, List.of(key, second), arguments, Repeat.UNSAFE);
             });
@@ -205,7 +205,7 @@ public final class PrefixedData implements RedisData {
         @Override
         public long publish(String message) {
             if (message == null) {
-                throw new IllegalArgumentException("the message for " + key.name() + " is null; give a text");
+                throw new IllegalArgumentException("the message for " + key.name() + " must not be null");
             }
             return key.call(Repeat.UNSAFE, (redis, channel) -> redis.publish(channel, message));
         }
@@ -213,7 +213,7 @@ public final class PrefixedData implements RedisData {
         @Override
         public Listening subscribe(ChannelListener listener) {
             if (listener == null) {
-                throw new IllegalArgumentException("the listener of " + key.name() + " is null; give one");
+                throw new IllegalArgumentException("the listener of " + key.name() + " must not be null");
             }
             Subscription subscription =
                     Subscription.start("redtier-channel-" + key.name(), key::topic, new Subscription.Listener() {

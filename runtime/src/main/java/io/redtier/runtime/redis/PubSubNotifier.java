@@ -42,7 +42,7 @@ public final class PubSubNotifier implements AutoCloseable {
     public Wait await(Topic topic, String subject, Runnable onWake) {
         synchronized (channels) {
             if (closed) {
-                throw new IllegalStateException("this Redtier is closed; build a new one");
+                throw new IllegalStateException("this Redtier instance is closed; build a new instance");
             }
             Channel channel = channels.get(topic);
             if (channel == null) {

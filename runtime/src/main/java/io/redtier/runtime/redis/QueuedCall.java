@@ -139,7 +139,8 @@ final class QueuedCall {
         }
         if (!answered) {
             throw new JedisConnectionException(
-                    "the thread that was to send it broke off", new CallerFailures.SenderInterrupted(null));
+                    "the thread that was sending the call was interrupted or failed",
+                    new CallerFailures.SenderInterrupted(null));
         }
         return reply;
     }

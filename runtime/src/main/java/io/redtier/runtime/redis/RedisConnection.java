@@ -143,7 +143,7 @@ public final class RedisConnection implements AutoCloseable {
     public ReplicatedReply evalAcknowledged(
             Script script, List<String> keys, List<byte[]> args, int replicas, Repeat repeat) {
         if (clustered) {
-            throw calls.unavailable("it is a Redis Cluster, where replicas can't be waited for", null);
+            throw calls.unavailable("waiting for replicas is not supported in Cluster mode", null);
         }
         List<byte[]> names = keys.stream().map(RedisConnection::utf8).toList();
         Duration patience = settings.commandTimeout().dividedBy(2);
@@ -184,7 +184,7 @@ public final class RedisConnection implements AutoCloseable {
      */
     void subscribe(JedisPubSub subscription, String... channels) {
         if (closed) {
-            throw calls.unavailable("it was closed", null);
+            throw calls.unavailable("the connection was closed", null);
         }
         if (supervisor.client(settings.commandTimeout()) == null) {
             throw calls.unavailable("not connected: " + supervisor.lastError(), null);

@@ -102,7 +102,7 @@ final class Replicas implements AutoCloseable {
             replica.breaker.succeeded(started);
             return reply;
         } catch (JedisException | IllegalStateException e) {
-            LOG.debug("replica {} does not answer, the primary is asked", replica.address, e);
+            LOG.debug("replica {} does not respond; reading from the primary", replica.address, e);
             if (e instanceof JedisException answer && Failure.of(answer).isAnswer()
                     || CallerFailures.isCausedByCaller(e)) {
                 // Such as MOVED: the replica is healthy.
@@ -143,7 +143,7 @@ final class Replicas implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             // The next poll may succeed: no exception may end this task.
             close.clear();
-            LOG.debug("the replicas of {} are not known now", cluster, e);
+            LOG.debug("could not discover the replicas of {}", cluster, e);
         }
     }
 
@@ -165,15 +165,15 @@ final class Replicas implements AutoCloseable {
         } catch (JedisAccessControlException e) {
             if (!refused) {
                 LOG.warn(
-                        "caches with readFrom PreferReplica are read from the primary of {}: the user may not ask ROLE"
-                                + " there; let it ({})",
+                        "caches with readFrom PreferReplica read from the primary of {}, because the"
+                                + " Redis user may not run ROLE; allow ROLE in its ACL rules ({})",
                         cluster,
                         e.getMessage());
             }
             refused = true;
             return List.of();
         } catch (JedisException e) {
-            LOG.debug("the replicas of {} are not known now", primary, e);
+            LOG.debug("could not discover the replicas of {}", primary, e);
             Watched ended = watched.remove(primary);
             if (ended != null) {
                 ended.connection.close();

@@ -35,7 +35,7 @@ public record ReplicatedReply(Object reply, long replicas) {
             Duration patience) {
         try (AbstractPipeline opened = client.pipelined()) {
             if (!(opened instanceof Pipeline pipeline)) {
-                throw new IllegalStateException("replicas can't be waited for in this mode of Redis");
+                throw new IllegalStateException("waiting for replicas is not supported in this Redis mode");
             }
             Response<Object> reply =
                     byHash ? pipeline.evalsha(script.sha(), keys, args) : pipeline.eval(script.source(), keys, args);

@@ -35,14 +35,14 @@ public final class Script {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(source);
             return new Script(source, HexFormat.of().formatHex(hash).getBytes(StandardCharsets.US_ASCII));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
+            throw new IllegalStateException("this Java runtime does not provide SHA-1", e);
         }
     }
 
     private static byte[] read(String resource) {
         try (InputStream in = Script.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException("the library lacks " + resource);
+                throw new IllegalStateException("the resource " + resource + " is missing from the library");
             }
             return in.readAllBytes();
         } catch (IOException e) {

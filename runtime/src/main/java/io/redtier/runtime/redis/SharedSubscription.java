@@ -145,10 +145,7 @@ final class SharedSubscription implements AutoCloseable {
     private synchronized void refuse(String reason) {
         unconfirmed.stream().findFirst().ifPresent(channel -> {
             refused.put(channel, System.nanoTime());
-            LOG.warn(
-                    "the channel {} can't be subscribed to, so waiting threads poll once a second: {}",
-                    channel,
-                    reason);
+            LOG.warn("cannot subscribe to channel {}, so waiting threads poll once per second: {}", channel, reason);
         });
     }
 
@@ -156,7 +153,7 @@ final class SharedSubscription implements AutoCloseable {
         try {
             closed.await(RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            LOG.debug("nobody interrupts this thread to end it", e);
+            LOG.debug("ignoring an unexpected interrupt of the subscription thread", e);
         }
     }
 

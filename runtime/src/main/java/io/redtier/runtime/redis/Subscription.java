@@ -147,7 +147,7 @@ public final class Subscription implements AutoCloseable {
                     call.run();
                 }
             } catch (RuntimeException e) {
-                LOG.error("a listener of channel {} failed; it hears the next message all the same", topic, e);
+                LOG.error("a listener of channel {} failed; it still receives later messages", topic, e);
             }
         }
     }

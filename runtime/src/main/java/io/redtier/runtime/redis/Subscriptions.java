@@ -33,7 +33,7 @@ final class Subscriptions {
             if (!(e.getCause() instanceof SocketTimeoutException)) {
                 throw e;
             }
-            LOG.debug("the subscription to {} was silent", List.of(channels));
+            LOG.debug("the subscription to {} stopped responding", List.of(channels));
         } finally {
             running.remove(subscription);
         }

@@ -52,6 +52,6 @@ public final class PemContext {
     }
 
     private static IOException unusable(GeneralSecurityException e) {
-        return new IOException("the certificates in PEM can't be used: " + e.getMessage(), e);
+        return new IOException("cannot load the PEM certificates: " + e.getMessage(), e);
     }
 }

@@ -35,8 +35,8 @@ record PemIdentity(Collection<? extends Certificate> chain, PrivateKey key) {
     static PemIdentity read(String pem) throws GeneralSecurityException {
         Matcher key = KEY.matcher(pem);
         if (!key.find()) {
-            throw new GeneralSecurityException(
-                    "tls.key holds no private key (-----BEGIN PRIVATE KEY-----); use an unencrypted key in PKCS#8, PKCS#1 or SEC 1");
+            throw new GeneralSecurityException("tls.key contains no private key (-----BEGIN PRIVATE KEY-----);"
+                    + " use an unencrypted key in PKCS#8, PKCS#1 or SEC 1");
         }
         byte[] encoded = Base64.getMimeDecoder().decode(key.group(2));
         boolean isPkcs8 = key.group(1).isEmpty();
@@ -44,7 +44,7 @@ record PemIdentity(Collection<? extends Certificate> chain, PrivateKey key) {
         Collection<? extends Certificate> chain = CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.UTF_8)));
         if (chain.isEmpty()) {
-            throw new GeneralSecurityException("tls.crt holds no certificate");
+            throw new GeneralSecurityException("tls.crt contains no certificate");
         }
         // The same algorithm as the public key's, which the certificate tells.
         PublicKey publicKey = chain.iterator().next().getPublicKey();

@@ -80,7 +80,7 @@ record BatchRound<T>(
                 failed.put(groups.get(0), error);
             } else if (error != null && !isOver(lease)) {
                 LOG.info(
-                        "a batch of cache \"{}\" failed, its changes are written one by one: {}",
+                        "a batch of cache \"{}\" failed, so its changes are written individually: {}",
                         site.cache(),
                         error.toString());
                 untried.addAll(groups);
@@ -109,7 +109,7 @@ record BatchRound<T>(
             return Result.SOME_FAILED;
         }
         LOG.warn(
-                "changes of cache \"{}\" can't be written and wait: {}",
+                "changes of cache \"{}\" cannot be written and remain pending: {}",
                 site.cache(),
                 failed.values().iterator().next().toString());
         return Result.IN_DOUBT;
@@ -199,7 +199,7 @@ record BatchRound<T>(
     private void removeCached(List<Group<T>> groups) {
         if (!values.invalidateAll(groups.stream().map(Group::key).toList())) {
             throw new RedisUnavailableException(
-                    pendingWrites.cache(), "the cached values of changes that were written can't be removed", null);
+                    pendingWrites.cache(), "could not remove the cached values of written changes", null);
         }
     }
 
@@ -211,7 +211,11 @@ record BatchRound<T>(
             return false;
         }
         count("dead", 1);
-        LOG.error("the change of key {} of cache \"{}\" is a dead letter: {}", group.key(), site.cache(), shortened);
+        LOG.error(
+                "the change to key {} of cache \"{}\" was moved to the dead letters: {}",
+                group.key(),
+                site.cache(),
+                shortened);
         // It holds what was not written.
         values.invalidate(group.key());
         return true;

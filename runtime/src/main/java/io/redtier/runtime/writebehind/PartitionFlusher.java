@@ -100,12 +100,15 @@ final class PartitionFlusher<T> implements Runnable {
             return pause;
         } catch (RedisUnavailableException | UnknownPolicyException e) {
             if (!troubled) {
-                LOG.warn("changes of cache \"{}\" are not written for now: {}", pendingWrites.cache(), e.getMessage());
+                LOG.warn(
+                        "cannot write the pending changes of cache \"{}\" at the moment: {}",
+                        pendingWrites.cache(),
+                        e.getMessage());
             }
             troubled = true;
         } catch (Throwable e) {
             // No exception may end the flusher.
-            LOG.error("writing changes of cache \"{}\" failed, trying again", pendingWrites.cache(), e);
+            LOG.error("writing changes of cache \"{}\" failed, retrying", pendingWrites.cache(), e);
         }
         return LONGEST_PAUSE;
     }
@@ -190,7 +193,7 @@ final class PartitionFlusher<T> implements Runnable {
                 site.partition(number).release(round.flusher());
             }
         } catch (RuntimeException e) {
-            LOG.debug("a partition of cache \"{}\" is left to expire", pendingWrites.cache(), e);
+            LOG.debug("could not release a partition of cache \"{}\"; its lease will expire", pendingWrites.cache(), e);
         }
     }
 

@@ -71,13 +71,13 @@ final class PartitionLease implements AutoCloseable {
             LOG.error("renewing the lease of {} failed", partition.base(), e);
         }
         if (!isHeld()) {
-            interrupt(inTime ? "another flusher has it" : "a write has taken longer than " + longestWrite);
+            interrupt(inTime ? "another flusher holds the lease" : "a write has taken longer than " + longestWrite);
         }
     }
 
     private synchronized void interrupt(String reason) {
         if (writing != null) {
-            LOG.warn("{} was given up while its changes were written: {}", partition.base(), reason);
+            LOG.warn("partition {} was abandoned while its changes were being written: {}", partition.base(), reason);
             writing.interrupt();
         }
     }

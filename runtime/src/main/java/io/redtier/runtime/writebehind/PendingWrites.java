@@ -181,7 +181,7 @@ public final class PendingWrites<T> {
         try {
             return isTyped && value != null ? checked.write(value) : json.write(value);
         } catch (NotWholeException e) {
-            alteredValues.accept("a change is written behind incompletely: " + e.getMessage());
+            alteredValues.accept("a write-behind change loses data when serialized as JSON: " + e.getMessage());
             return json.write(value);
         } catch (IOException e) {
             // Throws the same failure, with the cache's name.
@@ -201,9 +201,9 @@ public final class PendingWrites<T> {
         byte[] written = toJson(value);
         long largest = site.policy().storage().maxValueSize();
         if (written.length > largest) {
-            throw new IllegalArgumentException("the value of key \"" + key + "\" for cache \"" + cache + "\" has "
-                    + written.length + " bytes as JSON; at most " + largest
-                    + " fit, so make it smaller or raise storage.maxValueSize");
+            throw new IllegalArgumentException("the value of key \"" + key + "\" for cache \"" + cache + "\" is "
+                    + written.length + " bytes as JSON, but the maximum is " + largest
+                    + "; make the value smaller or increase storage.maxValueSize");
         }
         return written;
     }

@@ -48,8 +48,8 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
     @Override
     public Listening flushWith(BatchWriter<T> writer) {
         if (writer == null) {
-            throw new IllegalArgumentException(
-                    "the writer of cache \"" + pendingWrites.cache() + "\" is null; give what writes to its origin");
+            throw new IllegalArgumentException("the writer of cache \"" + pendingWrites.cache()
+                    + "\" must not be null; pass a writer that stores changes in the origin");
         }
         pendingWrites.site();
         Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, this::stats, meters);
@@ -78,7 +78,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
     @Override
     public List<DeadChange<T>> dead(int count) {
         if (count < 1 || count > MOST_DEAD) {
-            throw new IllegalArgumentException("count " + count + " is out of range; give 1 to " + MOST_DEAD);
+            throw new IllegalArgumentException("count " + count + " is out of range; use 1 to " + MOST_DEAD);
         }
         List<DeadChange<T>> dead = new ArrayList<>();
         List<Partition> partitions = partitions();
@@ -95,7 +95,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
         try {
             return pendingWrites.read(letter.value());
         } catch (IOException e) {
-            LOG.debug("a dead change of cache \"{}\"", pendingWrites.cache(), e);
+            LOG.debug("cannot decode a dead letter of cache \"{}\"", pendingWrites.cache(), e);
             return null;
         }
     }
@@ -110,7 +110,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
             values.invalidate(letter.key());
         } else {
             LOG.info(
-                    "a dead change of cache \"{}\" is not written: there is a newer one of its key",
+                    "a dead letter of cache \"{}\" was not requeued, because its key has a newer change",
                     pendingWrites.cache());
         }
         return true;
@@ -123,7 +123,8 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
 
     private Partition.TakenOut takeDead(String id, boolean again) {
         if (id == null || !id.matches("[0-9]/[0-9]{1,20}-[0-9]{1,20}")) {
-            throw new IllegalArgumentException('"' + id + "\" is no id of a dead change; take one of dead()");
+            throw new IllegalArgumentException(
+                    '"' + id + "\" is not a valid dead letter id; use an id returned by dead()");
         }
         int number = id.charAt(0) - '0';
         if (number >= Partition.COUNT) {

@@ -106,8 +106,8 @@ public final class PreviousWriteLocations {
         } catch (RedisUnavailableException e) {
             if (!active.connections().containsValue(place.redis.current())) {
                 LOG.warn(
-                        "changes of cache \"{}\" that may be left under {} in Redis cluster {} are out of reach, and are not"
-                                + " written until its policy names that place again: {}",
+                        "cache \"{}\" may have pending changes under {} in Redis cluster {}, which is"
+                                + " unreachable; they are not written until the policy refers to that location again: {}",
                         site.cache(),
                         place.policy.keyPrefix(),
                         place.policy.cluster(),
@@ -115,7 +115,7 @@ public final class PreviousWriteLocations {
                 return true;
             }
             LOG.debug(
-                    "could not check a previous location of cache \"{}\" for pending changes, trying again",
+                    "could not check a previous location of cache \"{}\" for pending changes, retrying",
                     site.cache(),
                     e);
             return false;

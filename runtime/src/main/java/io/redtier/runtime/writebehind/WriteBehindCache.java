@@ -94,7 +94,7 @@ public final class WriteBehindCache<T> implements Cache<T> {
         try {
             return waiting == null ? null : new Lookup<>(pendingWrites.readChecked(waiting), Lookup.Source.HIT);
         } catch (IOException e) {
-            LOG.debug("cache \"{}\" does not serve a pending change: {}", pendingWrites.cache(), e.getMessage());
+            LOG.debug("cache \"{}\" cannot serve a pending change: {}", pendingWrites.cache(), e.getMessage());
             return null;
         }
     }
@@ -108,7 +108,10 @@ public final class WriteBehindCache<T> implements Cache<T> {
                     return found;
                 }
             } catch (RedisUnavailableException e) {
-                LOG.debug("cache \"{}\" loads a value that may be about to change", pendingWrites.cache(), e);
+                LOG.debug(
+                        "cache \"{}\" could not check for a pending change, so it may load a stale value",
+                        pendingWrites.cache(),
+                        e);
             }
         }
         return null;

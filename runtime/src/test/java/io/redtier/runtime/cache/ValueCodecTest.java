@@ -77,13 +77,14 @@ class ValueCodecTest {
     void whatFitsNoHashIsRefusedWithTheRemedy() {
         Storage hash = storage(Storage.Format.Hash, null);
         assertThatThrownBy(() -> codec(String.class).encode("lamp", STAMP, hash))
-                .hasMessage("it has no fields, which storage.format Hash needs; use storage.format Json");
+                .hasMessage("the value has no fields, which storage.format Hash requires; use storage.format Json");
         assertThatThrownBy(() -> codec(Map.class).encode(Map.of("@redtier", 1), STAMP, hash))
                 .hasMessageStartingWith(
-                        "it has a field @redtier, which storage.format Hash needs for itself; rename it");
+                        "the value has a field @redtier, which storage.format Hash reserves; rename the field");
         Map<String, Integer> wide = IntStream.range(0, 1_000).boxed().collect(Collectors.toMap(i -> "f" + i, i -> i));
         assertThatThrownBy(() -> codec(Map.class).encode(wide, STAMP, hash))
-                .hasMessage("it has 1000 fields, and storage.format Hash allows 999; use storage.format Json");
+                .hasMessage("the value has 1000 fields, but storage.format Hash"
+                        + " allows at most 999; use storage.format Json");
     }
 
     @Test
@@ -91,9 +92,9 @@ class ValueCodecTest {
         ValueCodec<Product> codec = codec(Product.class);
         assertThatThrownBy(() -> codec.decode(List.of("{broken".getBytes(StandardCharsets.UTF_8))))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("it is no JSON of ");
+                .hasMessageStartingWith("the stored value is not valid JSON for ");
         assertThatThrownBy(() -> codec.decode(List.of(HashFields.utf8("id"), HashFields.utf8("\"42\""))))
                 .isInstanceOf(IOException.class)
-                .hasMessage("it is a Hash without a field @redtier");
+                .hasMessage("the stored Hash has no field @redtier");
     }
 }

@@ -50,7 +50,7 @@ class NetworkTest {
     void whatIsNoneIsRefusedWithoutAskingDns(String text) {
         assertThatThrownBy(() -> Network.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("\"" + text + "\" is no network; write");
+                .hasMessageContaining("\"" + text + "\" is not a valid CIDR block; use");
     }
 
     @ParameterizedTest

@@ -81,76 +81,76 @@ class PolicyDocumentsTest {
                                           "readFrom": "PreferReplica"}}}
                         """)))
                 .isInstanceOf(InvalidDocumentException.class)
-                .hasMessage(
-                        "invalid policy document: caches.c.readFrom: \"PreferReplica\" may give an old value after a"
-                                + " change was told, which nearCache would keep; write \"Primary\", or leave nearCache out");
+                .hasMessage("invalid policy document: caches.c.readFrom: \"PreferReplica\" can"
+                        + " return a stale value after an invalidation, and nearCache would"
+                        + " keep that value; use \"Primary\", or remove nearCache");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        /schemaVersion | 2 | schemaVersion: 2 is not known; this library reads 1, update it to read newer documents
-        /generation | -1 | generation: -1 is out of range; write a whole number from 0 to 9223372036854775807
-        /generation | "4" | generation: "4" is no whole number; write one from 0 to 9223372036854775807
-        /workload/name | null | workload.name: is missing; write a text such as "catalog"
-        /workload | 3 | workload: 3 is no object; write it in braces; workload.namespace: is missing; write a text such as "shop"; workload.kind: is missing; write a text such as "Deployment"; workload.name: is missing; write a text such as "catalog"
-        /clusters/shop~1shop/mode | "Proxy" | clusters['shop/shop'].mode: "Proxy" is not known; write one of [Standalone, Sentinel, Cluster]
-        /clusters/shop~1shop/endpoints | [] | clusters['shop/shop'].endpoints: is empty; write at least one such as ["shop.shop.svc:6379"]
-        /clusters/shop~1shop/endpoints | ["redis"] | clusters['shop/shop'].endpoints[0]: "redis" is no host and port; write them as "shop.shop.svc:6379"
-        /clusters/shop~1shop/endpoints | ["r:70000"] | clusters['shop/shop'].endpoints[0]: "r:70000" is no host and port; write them as "shop.shop.svc:6379"
-        /clusters/shop~1shop/primaryName | null | clusters['shop/shop'].primaryName: is missing; write a text such as "shop"
-        /clusters/shop~1shop/tls | "no" | clusters['shop/shop'].tls: "no" is neither true nor false; write true or false without quotes
-        /clusters/shop~1shop/bindingPath | "../run/" | clusters['shop/shop'].bindingPath: "../run/" is no start of a file name; write letters, digits, '-', '_', '.', such as "shop.shop."
-        /caches/products/cluster | "a/b" | caches.products.cluster: "a/b" is not in clusters; write one of [shop/shop]
-        /caches/products/keyPrefix | "a{b:" | caches.products.keyPrefix: "a{b:" holds a blank or one of { } * ? [ ] \\; write it without
-        /caches/products/strategy | "Magic" | caches.products.strategy: "Magic" is not known; write one of [CacheAside, WriteThrough, RefreshAhead, WriteBehind]
-        /caches/products/strategy | "WriteThrough" | caches.products.invalidation: "Delete" contradicts strategy WriteThrough, which caches what it writes; leave it out, or write strategy CacheAside
-        /caches/products/ttl | "-5s" | caches.products.ttl: "-5s" is no duration; write up to four numbers with the units h, m, s, ms, such as "500ms", "10s" or "1h30m"
-        /caches/products/ttl | "0s" | caches.products.ttl: "0s" is too short; write "1ms" or more
-        /caches/products/ttl | "99999h99999h" | caches.products.ttl: "99999h99999h" is too long; write at most "99999h"
-        /caches/products/ttl | null | caches.products.ttl: is missing; write a duration such as "1h"
-        /caches/products/ttlJitterPercent | 101 | caches.products.ttlJitterPercent: 101 is out of range; write a whole number from 0 to 100
-        /caches/products/strategy | "RefreshAhead" | caches.products.refreshAhead: is missing, and strategy RefreshAhead needs it; write for example {"threshold": "5m"}
-        /caches/products/refreshAhead | {"threshold": "5m"} | caches.products.refreshAhead: is only for strategy RefreshAhead; leave it out or change the strategy
-        /caches/products/nearCache | {"maxEntries": 0} | caches.products.nearCache.maxEntries: 0 is out of range; write a whole number from 1 to 10000000
-        /caches/products/readFrom | "Replica" | caches.products.readFrom: "Replica" is not known; write one of [Primary, PreferReplica]
-        /caches/products/warmUp | {"limit": 0} | caches.products.warmUp.limit: 0 is out of range; write a whole number from 1 to 100000
-        /caches/products/onRedisFailure | {"mode": "ServeStale"} | caches.products.onRedisFailure.mode: "ServeStale" serves what nearCache holds, and there is none; write nearCache {"enabled": true}, or another mode
-        /caches/products/onRedisFailure | {"mode": "Fail", "staleFor": "1m"} | caches.products.onRedisFailure.staleFor: is only for mode ServeStale; leave it out or change the mode
-        /caches/products/stampedeProtection/beta | 0 | caches.products.stampedeProtection.beta: 0 is no number above 0; write one such as 1.0
-        /caches/products/storage/maxValueSize | "1MB" | caches.products.storage.maxValueSize: "1MB" is no size; write bytes or a Kubernetes quantity such as "4Ki" or "1Mi"
-        /caches/products/storage/maxValueSize | "0" | caches.products.storage.maxValueSize: "0" is too small; write "1" or more
-        /caches/products/writeBehind | {} | caches.products.writeBehind: has no effect with strategy CacheAside; leave it out, or write strategy "WriteBehind"
-        /caches/pages/http/methods | ["GET", "POST"] | caches.pages.http.methods: [GET, POST] can't be: only GET and HEAD can be answered from a cache; write ["GET"] or ["GET", "HEAD"]
-        /caches/pages/http/paths | [] | caches.pages.http.paths: is empty; write at least one such as ["/api/products/*"]
-        /caches/pages/http/paths | ["api"] | caches.pages.http.paths[0]: "api" is no path; write one that starts with '/'
-        /caches/pages/http/vary | ["Accept Language"] | caches.pages.http.vary[0]: "Accept Language" is no name of a header; write one such as "Accept-Language"
-        /caches/pages/http/cacheMode | "Everything" | caches.pages.http.cacheMode: "Everything" is not known; write one of [OriginHeaders, Anonymous, All]
-        /caches/pages/strategy | "WriteBehind" | caches.pages.http: caches responses, which nobody writes, so strategy WriteBehind has no meaning for it; write strategy "CacheAside" or "RefreshAhead"
-        /caches/pages/storage/format | "Hash" | caches.pages.http: caches responses, which have no fields to be read alone; write storage {"format": "Json"}
-        /caches/views/writeBehind/maxPending | 0 | caches.views.writeBehind.maxPending: 0 is out of range; write a whole number from 1 to 10000000
-        /caches/views/writeBehind/flushInterval | "0s" | caches.views.writeBehind.flushInterval: "0s" is too short; write "1ms" or more
-        /locks/payment/lease | "10ms" | locks.payment.lease: "10ms" is too short; write "100ms" or more
-        /locks/payment/minReplicasAcked | 16 | locks.payment.minReplicasAcked: 16 is out of range; write a whole number from 0 to 15
-        /queues/mail/workers | 0 | queues.mail.workers: 0 is out of range; write a whole number from 1 to 1000
-        /queues/mail/maxAttempts | 101 | queues.mail.maxAttempts: 101 is out of range; write a whole number from 1 to 100
-        /queues/mail/backoff/initial | "2m" | queues.mail.backoff.max: "1m" is shorter than initial; write "2m" or more
-        /queues/mail/backoff/factor | 1.5 | queues.mail.backoff.factor: 1.5 is no whole number; write one from 1 to 10
-        /queues/mail/visibilityTimeout | "500ms" | queues.mail.visibilityTimeout: "500ms" is too short; write "1s" or more
-        /queues/mail/cluster | "a/b" | queues.mail.cluster: "a/b" is not in clusters; write one of [shop/shop]
-        /limits/per-user/rate/limit | -1 | limits.per-user.rate.limit: -1 is out of range; write a whole number from 0 to 9223372036854775807; limits.per-user.rate.limit: 0 lets nothing pass; leave out burst and queueSize, or write 1 or more
-        /limits/per-user/rate/limit | 0 | limits.per-user.rate.limit: 0 lets nothing pass; leave out burst and queueSize, or write 1 or more
-        /limits/per-user/rate/limit | 9000000000 | limits.per-user.rate.limit: 9000000000 is too large for window 1m; write at most 75059993
-        /limits/per-user/rate/queueSize | 5 | limits.per-user.rate.queueSize: 5 is only for algorithm LeakyBucket; leave it out or change the algorithm
-        /limits/per-user/cost | 101 | limits.per-user.cost: 101 is above what the limit ever allows; write at most 100 or raise rate.burst
-        /limits/per-user/algorithm | null | limits.per-user.algorithm: is missing; write one of [FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket, LeakyBucket]
-        /limits/per-user/key | [] | limits.per-user.key: is empty; write at least one such as [{"from": "ClientIp"}]
-        /limits/per-user/key | [{"from": "Header"}] | limits.per-user.key[0].name: is missing; write a text such as "X-User-Id"
-        /limits/per-user/when/paths | ["api"] | limits.per-user.when.paths[0]: "api" is no path; write one that starts with '/'
-        /limits/per-user/when/methods | ["post"] | limits.per-user.when.methods[0]: "post" is no HTTP method; write capitals such as "POST"
-        /limits/per-user/when/clientCidrs | ["10.0.0.0/33"] | limits.per-user.when.clientCidrs[0]: "10.0.0.0/33" is no network; write an address and a prefix length, such as 10.0.0.0/8 or fd00::/8
-        /limits/per-user/when/headers | [{"value": "free"}] | limits.per-user.when.headers[0].name: is missing; write a text such as "X-Plan"
-        /limits/per-user/response/status | 200 | limits.per-user.response.status: 200 is out of range; write a whole number from 400 to 599
-        /caches | {"a:b": {"cluster": "shop/shop", "keyPrefix": "p:", "ttl": "1s"}} | caches['a:b']: is no usable name; write letters, digits, '-', '_', '.', at most 63 of them
+        /schemaVersion | 2 | schemaVersion: 2 is not supported; this library reads version 1, so upgrade the library to read newer documents
+        /generation | -1 | generation: -1 is out of range; use an integer from 0 to 9223372036854775807
+        /generation | "4" | generation: "4" is not an integer; use an integer from 0 to 9223372036854775807
+        /workload/name | null | workload.name: is missing; set a string such as "catalog"
+        /workload | 3 | workload: 3 is not an object; enclose it in braces; workload.namespace: is missing; set a string such as "shop"; workload.kind: is missing; set a string such as "Deployment"; workload.name: is missing; set a string such as "catalog"
+        /clusters/shop~1shop/mode | "Proxy" | clusters['shop/shop'].mode: "Proxy" is not supported; use one of [Standalone, Sentinel, Cluster]
+        /clusters/shop~1shop/endpoints | [] | clusters['shop/shop'].endpoints: is empty; list at least one endpoint, such as ["shop.shop.svc:6379"]
+        /clusters/shop~1shop/endpoints | ["redis"] | clusters['shop/shop'].endpoints[0]: "redis" is not a valid host and port; use the form "shop.shop.svc:6379"
+        /clusters/shop~1shop/endpoints | ["r:70000"] | clusters['shop/shop'].endpoints[0]: "r:70000" is not a valid host and port; use the form "shop.shop.svc:6379"
+        /clusters/shop~1shop/primaryName | null | clusters['shop/shop'].primaryName: is missing; set a string such as "shop"
+        /clusters/shop~1shop/tls | "no" | clusters['shop/shop'].tls: "no" is not a boolean; use true or false without quotes
+        /clusters/shop~1shop/bindingPath | "../run/" | clusters['shop/shop'].bindingPath: "../run/" is not a valid file name prefix; use letters, digits, '-', '_' and '.', such as "shop.shop."
+        /caches/products/cluster | "a/b" | caches.products.cluster: "a/b" is not listed in clusters; use one of [shop/shop]
+        /caches/products/keyPrefix | "a{b:" | caches.products.keyPrefix: "a{b:" contains whitespace or one of { } * ? [ ] \\; remove these characters
+        /caches/products/strategy | "Magic" | caches.products.strategy: "Magic" is not supported; use one of [CacheAside, WriteThrough, RefreshAhead, WriteBehind]
+        /caches/products/strategy | "WriteThrough" | caches.products.invalidation: "Delete" conflicts with strategy WriteThrough, which caches every written value; remove it, or set strategy to CacheAside
+        /caches/products/ttl | "-5s" | caches.products.ttl: "-5s" is not a valid duration; use up to four numbers with the units h, m, s, ms, such as "500ms", "10s" or "1h30m"
+        /caches/products/ttl | "0s" | caches.products.ttl: "0s" is too short; use "1ms" or more
+        /caches/products/ttl | "99999h99999h" | caches.products.ttl: "99999h99999h" is too long; use at most "99999h"
+        /caches/products/ttl | null | caches.products.ttl: is missing; set a duration such as "1h"
+        /caches/products/ttlJitterPercent | 101 | caches.products.ttlJitterPercent: 101 is out of range; use an integer from 0 to 100
+        /caches/products/strategy | "RefreshAhead" | caches.products.refreshAhead: is required for strategy RefreshAhead; set it, for example to {"threshold": "5m"}
+        /caches/products/refreshAhead | {"threshold": "5m"} | caches.products.refreshAhead: applies only to strategy RefreshAhead; remove it or change the strategy
+        /caches/products/nearCache | {"maxEntries": 0} | caches.products.nearCache.maxEntries: 0 is out of range; use an integer from 1 to 10000000
+        /caches/products/readFrom | "Replica" | caches.products.readFrom: "Replica" is not supported; use one of [Primary, PreferReplica]
+        /caches/products/warmUp | {"limit": 0} | caches.products.warmUp.limit: 0 is out of range; use an integer from 1 to 100000
+        /caches/products/onRedisFailure | {"mode": "ServeStale"} | caches.products.onRedisFailure.mode: "ServeStale" serves values from the near cache, which is not enabled; set nearCache to {"enabled": true}, or use another mode
+        /caches/products/onRedisFailure | {"mode": "Fail", "staleFor": "1m"} | caches.products.onRedisFailure.staleFor: applies only to mode ServeStale; remove it or change the mode
+        /caches/products/stampedeProtection/beta | 0 | caches.products.stampedeProtection.beta: 0 is not a number greater than 0; use a number such as 1.0
+        /caches/products/storage/maxValueSize | "1MB" | caches.products.storage.maxValueSize: "1MB" is not a valid size; use a number of bytes or a Kubernetes quantity such as "4Ki" or "1Mi"
+        /caches/products/storage/maxValueSize | "0" | caches.products.storage.maxValueSize: "0" is too small; use "1" or more
+        /caches/products/writeBehind | {} | caches.products.writeBehind: has no effect with strategy CacheAside; remove it, or set strategy to "WriteBehind"
+        /caches/pages/http/methods | ["GET", "POST"] | caches.pages.http.methods: [GET, POST] is not supported: only GET and HEAD can be served from a cache; use ["GET"] or ["GET", "HEAD"]
+        /caches/pages/http/paths | [] | caches.pages.http.paths: is empty; list at least one path, such as ["/api/products/*"]
+        /caches/pages/http/paths | ["api"] | caches.pages.http.paths[0]: "api" is not a valid path; a path must start with '/'
+        /caches/pages/http/vary | ["Accept Language"] | caches.pages.http.vary[0]: "Accept Language" is not a valid header name; use a name such as "Accept-Language"
+        /caches/pages/http/cacheMode | "Everything" | caches.pages.http.cacheMode: "Everything" is not supported; use one of [OriginHeaders, Anonymous, All]
+        /caches/pages/strategy | "WriteBehind" | caches.pages.http: caches HTTP responses, which the application never writes, so strategy WriteBehind does not apply; set strategy to "CacheAside" or "RefreshAhead"
+        /caches/pages/storage/format | "Hash" | caches.pages.http: caches HTTP responses, which have no individually readable fields; set storage to {"format": "Json"}
+        /caches/views/writeBehind/maxPending | 0 | caches.views.writeBehind.maxPending: 0 is out of range; use an integer from 1 to 10000000
+        /caches/views/writeBehind/flushInterval | "0s" | caches.views.writeBehind.flushInterval: "0s" is too short; use "1ms" or more
+        /locks/payment/lease | "10ms" | locks.payment.lease: "10ms" is too short; use "100ms" or more
+        /locks/payment/minReplicasAcked | 16 | locks.payment.minReplicasAcked: 16 is out of range; use an integer from 0 to 15
+        /queues/mail/workers | 0 | queues.mail.workers: 0 is out of range; use an integer from 1 to 1000
+        /queues/mail/maxAttempts | 101 | queues.mail.maxAttempts: 101 is out of range; use an integer from 1 to 100
+        /queues/mail/backoff/initial | "2m" | queues.mail.backoff.max: "1m" is shorter than initial; use "2m" or more
+        /queues/mail/backoff/factor | 1.5 | queues.mail.backoff.factor: 1.5 is not an integer; use an integer from 1 to 10
+        /queues/mail/visibilityTimeout | "500ms" | queues.mail.visibilityTimeout: "500ms" is too short; use "1s" or more
+        /queues/mail/cluster | "a/b" | queues.mail.cluster: "a/b" is not listed in clusters; use one of [shop/shop]
+        /limits/per-user/rate/limit | -1 | limits.per-user.rate.limit: -1 is out of range; use an integer from 0 to 9223372036854775807; limits.per-user.rate.limit: 0 rejects every request; remove burst and queueSize, or use 1 or more
+        /limits/per-user/rate/limit | 0 | limits.per-user.rate.limit: 0 rejects every request; remove burst and queueSize, or use 1 or more
+        /limits/per-user/rate/limit | 9000000000 | limits.per-user.rate.limit: 9000000000 is too large for window 1m; use at most 75059993
+        /limits/per-user/rate/queueSize | 5 | limits.per-user.rate.queueSize: 5 applies only to algorithm LeakyBucket; remove it or change the algorithm
+        /limits/per-user/cost | 101 | limits.per-user.cost: 101 exceeds the capacity of the limit; use at most 100 or increase rate.burst
+        /limits/per-user/algorithm | null | limits.per-user.algorithm: is missing; set one of [FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket, LeakyBucket]
+        /limits/per-user/key | [] | limits.per-user.key: is empty; list at least one entry, such as [{"from": "ClientIp"}]
+        /limits/per-user/key | [{"from": "Header"}] | limits.per-user.key[0].name: is missing; set a string such as "X-User-Id"
+        /limits/per-user/when/paths | ["api"] | limits.per-user.when.paths[0]: "api" is not a valid path; a path must start with '/'
+        /limits/per-user/when/methods | ["post"] | limits.per-user.when.methods[0]: "post" is not a valid HTTP method; use upper case, such as "POST"
+        /limits/per-user/when/clientCidrs | ["10.0.0.0/33"] | limits.per-user.when.clientCidrs[0]: "10.0.0.0/33" is not a valid CIDR block; use an address and a prefix length, such as 10.0.0.0/8 or fd00::/8
+        /limits/per-user/when/headers | [{"value": "free"}] | limits.per-user.when.headers[0].name: is missing; set a string such as "X-Plan"
+        /limits/per-user/response/status | 200 | limits.per-user.response.status: 200 is out of range; use an integer from 400 to 599
+        /caches | {"a:b": {"cluster": "shop/shop", "keyPrefix": "p:", "ttl": "1s"}} | caches['a:b']: is not a valid name; use at most 63 letters, digits, '-', '_' and '.'
         """)
     void saysWhatIsWrongAndWhatToWriteInstead(String pointer, String value, String message) throws IOException {
         ObjectNode tree = (ObjectNode) JSON.readTree(example());
@@ -169,8 +169,8 @@ class PolicyDocumentsTest {
                  "caches": {"c": {"cluster": "a/r", "keyPrefix": "p:", "ttl": "1m", "strategy": "RefreshAhead",
                                   "refreshAhead": {"threshold": "31s"}}}}
                 """)))
-                .hasMessage("invalid policy document: caches.c.refreshAhead.threshold: \"31s\" is more than half of the"
-                        + " ttl, so values would be rebuilt all the time; write at most \"30s\"");
+                .hasMessage("invalid policy document: caches.c.refreshAhead.threshold: \"31s\" is more than half"
+                        + " of the ttl, so values would be refreshed constantly; use at most \"30s\"");
     }
 
     @Test
@@ -187,8 +187,8 @@ class PolicyDocumentsTest {
                 .isEqualTo(1_000_000_000L);
         limit.put("algorithm", "TokenBucket");
         assertThatThrownBy(() -> PolicyDocuments.read(JSON.writeValueAsBytes(tree)))
-                .hasMessage("invalid policy document: limits.per-user.rate.limit: 1000000000 is too large for window"
-                        + " 720h; write at most 1737499");
+                .hasMessage("invalid policy document: limits.per-user.rate.limit: 1000000000"
+                        + " is too large for window 720h; use at most 1737499");
     }
 
     @Test
@@ -198,19 +198,19 @@ class PolicyDocumentsTest {
         limit.put("algorithm", "SlidingWindowLog")
                 .set("rate", JSON.readTree("{\"limit\": 200000, \"window\": \"1h\"}"));
         assertThatThrownBy(() -> PolicyDocuments.read(JSON.writeValueAsBytes(tree)))
-                .hasMessage("invalid policy document: limits.per-user.rate.limit: 200000 is too large for"
-                        + " SlidingWindowLog, which remembers every request of the window, up to 5.4 MB for each"
-                        + " subject; write at most 100000, or algorithm SlidingWindowCounter, which needs the same few"
-                        + " bytes for any limit");
+                .hasMessage("invalid policy document: limits.per-user.rate.limit: 200000 is too large"
+                        + " for SlidingWindowLog, which stores every request in the window, up to"
+                        + " 5.4 MB per subject; use at most 100000, or use algorithm"
+                        + " SlidingWindowCounter, which needs only a few bytes for any limit");
         limit.put("algorithm", "LeakyBucket")
                 .set("rate", JSON.readTree("{\"limit\": 10, \"window\": \"720h\", \"queueSize\": 5000000}"));
         assertThatThrownBy(() -> PolicyDocuments.read(JSON.writeValueAsBytes(tree)))
-                .hasMessage("invalid policy document: limits.per-user.rate.queueSize: 5000000 is too large for window"
-                        + " 720h; write at most 1737498");
+                .hasMessage("invalid policy document: limits.per-user.rate.queueSize: 5000000"
+                        + " is too large for window 720h; use at most 1737498");
         limit.put("cost", 12).set("rate", JSON.readTree("{\"limit\": 10, \"window\": \"1s\", \"queueSize\": 10}"));
         assertThatThrownBy(() -> PolicyDocuments.read(JSON.writeValueAsBytes(tree)))
-                .hasMessage("invalid policy document: limits.per-user.cost: 12 is above what the limit ever allows;"
-                        + " write at most 11 or raise rate.queueSize");
+                .hasMessage("invalid policy document: limits.per-user.cost: 12 exceeds the capacity"
+                        + " of the limit; use at most 11 or increase rate.queueSize");
     }
 
     @Test
@@ -227,8 +227,8 @@ class PolicyDocumentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        [1]                  | the document is no JSON object; write it in braces
-        ''                   | the document is no JSON object; write it in braces
+        [1]                  | the document is not a JSON object; enclose it in braces
+        ''                   | the document is not a JSON object; enclose it in braces
         """)
     void refusesWhatIsNoObject(String json, String message) {
         assertThatThrownBy(() -> PolicyDocuments.read(bytes(json))).hasMessage("invalid policy document: " + message);

@@ -30,7 +30,7 @@ class UnitsTest {
     void whatIsNoDuration(String text) {
         assertThatThrownBy(() -> Durations.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("\"" + text + "\" is no duration; write ");
+                .hasMessageStartingWith("\"" + text + "\" is not a valid duration; use ");
     }
 
     @ParameterizedTest
@@ -53,7 +53,7 @@ class UnitsTest {
     void whatIsNoSize(String text) {
         assertThatThrownBy(() -> Sizes.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("; write ");
+                .hasMessageContaining("; use ");
     }
 
     @Test

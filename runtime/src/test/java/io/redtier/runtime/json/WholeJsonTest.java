@@ -42,10 +42,10 @@ class WholeJsonTest {
     void rejectsValuesThatWouldBeAltered() {
         assertThatThrownBy(() -> of(Account.class).write(new Account("secret", true)))
                 .isInstanceOf(NotWholeException.class)
-                .hasMessageContaining("Account.blocked does not survive")
+                .hasMessageContaining("Account.blocked changes when it is serialized as JSON")
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(() -> of(Row.class).write(new Row(Map.of("id", 7L))))
-                .hasMessageContaining("Row.columns[] does not survive");
+                .hasMessageContaining("Row.columns[] changes when it is serialized as JSON");
     }
 
     @Test

@@ -89,7 +89,7 @@ class LockAcquisitionIT {
     void aLockWhoseLeaseExpiredBeforeTheReplyIsReleased() {
         assertThatThrownBy(() -> take(LEASE.plusSeconds(1)))
                 .isInstanceOf(RedisUnavailableException.class)
-                .hasMessageContaining("longer to answer than the lease of lock \"payment\", PT10S; raise the lease");
+                .hasMessageContaining("longer than the lease of lock \"payment\" (PT10S); increase the lease");
         try (Jedis redis = REDIS.server().connect()) {
             assertThat(redis.keys("catalog:lock:*")).isEmpty();
         }

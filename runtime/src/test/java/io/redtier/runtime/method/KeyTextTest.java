@@ -54,7 +54,7 @@ class KeyTextTest {
         for (Object key : List.of(new Object(), new Unstable(new byte[1]), new int[] {1})) {
             assertThatThrownBy(() -> KeyText.of(key))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("name what identifies it");
+                    .hasMessageContaining("use an identifying property");
         }
     }
 }

@@ -50,7 +50,7 @@ class SidecarConfigTest {
                         problem ->
                                 assertThat(problem).isEqualTo("REDTIER_APP_PROTOCOL is \"http2\"; write Http1 or H2c"),
                         problem -> assertThat(problem)
-                                .startsWith("REDTIER_TRUSTED_PROXIES: \"10.0.0.0/33\" is no network"),
+                                .startsWith("REDTIER_TRUSTED_PROXIES: \"10.0.0.0/33\" is not a valid CIDR block"),
                         problem -> assertThat(problem).startsWith("REDTIER_DRAIN: "));
         assertThat(problems(Map.of("REDTIER_APP_PORT", "8080")))
                 .singleElement()

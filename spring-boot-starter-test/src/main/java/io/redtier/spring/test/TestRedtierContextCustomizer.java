@@ -47,8 +47,8 @@ record TestRedtierContextCustomizer(String policies, boolean only) implements Co
             ClassPathResource file = new ClassPathResource(policies);
             if (!file.exists()) {
                 throw new FileNotFoundException(
-                        "the class path has no " + policies
-                                + "; write the policy document of the test there, such as policies.json of the workload's ConfigMap");
+                        policies + " is not on the class path; put the test's policy document there,"
+                                + " for example policies.json from the workload's ConfigMap");
             }
             return InMemoryRedtier.start(file.getContentAsString(StandardCharsets.UTF_8));
         } catch (IOException e) {

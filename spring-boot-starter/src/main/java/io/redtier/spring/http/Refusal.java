@@ -81,7 +81,7 @@ public record Refusal(int status, Map<String, String> headers, byte[] body) {
         try {
             return new Refusal(status, all, JSON.writeValueAsBytes(members));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("texts and numbers are JSON", e);
+            throw new IllegalStateException("cannot serialize the error response", e);
         }
     }
 }

@@ -47,13 +47,14 @@ final class KeyExpression {
         try {
             expression = (SpelExpression) new SpelExpressionParser().parseExpression(key);
         } catch (ParseException e) {
-            throw new IllegalStateException("key \"" + key + "\" of " + method + " is no SpEL: " + e.getMessage(), e);
+            throw new IllegalStateException(
+                    "key \"" + key + "\" of " + method + " is not a valid SpEL expression: " + e.getMessage(), e);
         }
         Set<String> known = variables(method);
         for (String used : used(expression.getAST(), new ArrayList<>())) {
             if (!known.contains(used)) {
-                throw new IllegalStateException("key \"" + key + "\" of " + method + " names " + used
-                        + ", which is no parameter; there are " + known);
+                throw new IllegalStateException("key \"" + key + "\" of " + method + " refers to " + used
+                        + ", which is not a parameter; use one of " + known);
             }
         }
         return new KeyExpression(expression, method, beans);

@@ -193,7 +193,7 @@ final class Scripts {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(source.getBytes(StandardCharsets.ISO_8859_1));
             return HexFormat.of().formatHex(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
+            throw new IllegalStateException("this Java runtime does not provide SHA-1", e);
         }
     }
 }

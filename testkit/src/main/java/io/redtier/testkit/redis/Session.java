@@ -85,7 +85,7 @@ final class Session {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new IllegalStateException("a socket can't be closed", e);
+            throw new IllegalStateException("cannot close a socket", e);
         }
     }
 }

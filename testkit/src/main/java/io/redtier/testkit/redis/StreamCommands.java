@@ -62,7 +62,7 @@ final class StreamCommands {
             at++;
         }
         if (!args.get(at).equals("*")) {
-            throw new RedisError("ERR ids of one's own are not in the test kit");
+            throw new RedisError("ERR the test kit does not support explicit stream IDs");
         }
         Stream stream = keys.getOrMake(args.get(0), Stream.class, Stream::new);
         StreamId now = new StreamId(keys.millis(), 0);

@@ -37,7 +37,7 @@ final class Struct {
     /** For each field how many characters it has; 0 for a double. */
     private static List<Integer> fields(String format) {
         if (!format.matches(">(d|c[0-9]+)+")) {
-            throw new LuaError("the test kit knows no struct format " + format);
+            throw new LuaError("the test kit does not support the struct format " + format);
         }
         List<Integer> fields = new ArrayList<>();
         for (String field : format.substring(1).split("(?=[dc])", -1)) {

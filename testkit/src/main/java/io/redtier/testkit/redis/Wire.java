@@ -27,13 +27,13 @@ final class Wire {
             return null;
         }
         if (first != '*') {
-            throw new IOException("no request in Redis' protocol");
+            throw new IOException("the request is not valid RESP");
         }
         int count = Integer.parseInt(line());
         List<String> words = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             if (in.read() != '$') {
-                throw new IOException("no bulk string");
+                throw new IOException("expected a RESP bulk string");
             }
             byte[] word = in.readNBytes(Integer.parseInt(line()));
             line();

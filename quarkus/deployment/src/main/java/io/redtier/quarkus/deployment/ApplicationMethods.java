@@ -37,7 +37,7 @@ final class ApplicationMethods {
                     .sorted(Comparator.comparing(Method::toString))
                     .toList();
         } catch (ClassNotFoundException | LinkageError e) {
-            throw new IllegalStateException("class " + name + " of the application can't be read", e);
+            throw new IllegalStateException("cannot load the application class " + name, e);
         }
     }
 

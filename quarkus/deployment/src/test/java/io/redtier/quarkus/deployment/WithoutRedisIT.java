@@ -33,7 +33,7 @@ class WithoutRedisIT {
             .assertLogRecords(lines -> assertThat(lines)
                     .anySatisfy(line -> assertThat(line.getMessage())
                             .contains("no policy document yet", "redtier.policy-directory"))
-                    .anySatisfy(line -> assertThat(line.getMessage()).contains("limits nothing")));
+                    .anySatisfy(line -> assertThat(line.getMessage()).contains("has no effect")));
 
     @Inject
     Redtier redtier;

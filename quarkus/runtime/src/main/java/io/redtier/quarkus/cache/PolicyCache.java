@@ -132,7 +132,7 @@ final class PolicyCache extends AbstractCache {
     public Uni<Void> invalidateIf(Predicate<Object> predicate) {
         return Uni.createFrom()
                 .failure(new UnsupportedOperationException(
-                        "cache \"" + name + "\" is in Redis, where no predicate can look"
-                                + " at its keys; call invalidate for each key, or invalidateAll"));
+                        "cache \"" + name + "\" is stored in Redis and does not support invalidation by"
+                                + " predicate; call invalidate for each key, or invalidateAll"));
     }
 }

@@ -24,7 +24,7 @@ public interface CacheSettings {
     @WithDefault("10000")
     long fallbackMaxEntries();
 
-    /** Secret that signs entries which name classes; by default the key in the binding Secret. */
+    /** Secret key that signs cache entries containing class names; by default the key in the binding Secret. */
     Optional<String> signingKey();
 
     /** What a cache without a policy does. */

@@ -20,13 +20,13 @@ public interface DeclaredCaches {
     /** A cache that the application's properties declare. */
     @ConfigGroup
     interface Entry {
-        /** Prefix of its keys in Redis; by default derived from redtier.redis.key-prefix. */
+        /** Prefix of the cache's keys in Redis; by default derived from redtier.redis.key-prefix. */
         Optional<String> keyPrefix();
 
         /** How long a value is kept, such as 1h. Required. */
         Optional<String> ttl();
 
-        /** CacheAside, WriteThrough, RefreshAhead or WriteBehind. */
+        /** Caching strategy: CacheAside, WriteThrough, RefreshAhead or WriteBehind. */
         Optional<String> strategy();
 
         /** Shortens each TTL by a random share of up to this percentage. */
@@ -39,7 +39,7 @@ public interface DeclaredCaches {
         @WithName("refresh-ahead.threshold")
         Optional<String> refreshAheadThreshold();
 
-        /** Lock, Probabilistic or None. */
+        /** Stampede protection: Lock, Probabilistic or None. */
         @WithName("stampede-protection.mode")
         Optional<String> stampedeProtectionMode();
 
@@ -47,7 +47,7 @@ public interface DeclaredCaches {
         @WithName("stampede-protection.lease")
         Optional<String> stampedeProtectionLease();
 
-        /** How long a caller waits for the load of another. */
+        /** How long a caller waits for another caller's load. */
         @WithName("stampede-protection.max-wait")
         Optional<String> stampedeProtectionMaxWait();
 
@@ -55,15 +55,15 @@ public interface DeclaredCaches {
         @WithName("stampede-protection.beta")
         Optional<Double> stampedeProtectionBeta();
 
-        /** Json or Hash. */
+        /** Storage format: Json or Hash. */
         @WithName("storage.format")
         Optional<String> storageFormat();
 
-        /** Larger values are not cached, such as 1Mi. */
+        /** Maximum size of a cached value, such as 1Mi. Larger values are not cached. */
         @WithName("storage.max-value-size")
         Optional<String> storageMaxValueSize();
 
-        /** Larger values are compressed, such as 4Ki. */
+        /** Size above which values are compressed, such as 4Ki. */
         @WithName("storage.compress-above")
         Optional<String> storageCompressAbove();
 
@@ -79,10 +79,10 @@ public interface DeclaredCaches {
         @WithName("near-cache.ttl")
         Optional<String> nearCacheTtl();
 
-        /** Primary or PreferReplica. */
+        /** Which Redis node serves reads: Primary or PreferReplica. */
         Optional<String> readFrom();
 
-        /** Bypass, ServeStale or Fail. */
+        /** Behavior while Redis is unavailable: Bypass, ServeStale or Fail. */
         @WithName("on-redis-failure.mode")
         Optional<String> onRedisFailureMode();
 

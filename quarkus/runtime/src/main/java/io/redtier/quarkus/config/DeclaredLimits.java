@@ -20,10 +20,10 @@ public interface DeclaredLimits {
     /** A rate limit that the application's properties declare. */
     @ConfigGroup
     interface Entry {
-        /** Prefix of its keys in Redis; by default derived from redtier.redis.key-prefix. */
+        /** Prefix of the limit's keys in Redis; by default derived from redtier.redis.key-prefix. */
         Optional<String> keyPrefix();
 
-        /** FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket or LeakyBucket. Required. */
+        /** Algorithm: FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket or LeakyBucket. Required. */
         Optional<String> algorithm();
 
         /** Requests per window. Required. */
@@ -34,7 +34,7 @@ public interface DeclaredLimits {
         @WithName("rate.window")
         Optional<String> rateWindow();
 
-        /** With TokenBucket: how many requests may come together. */
+        /** With TokenBucket: the maximum number of requests in a burst. */
         @WithName("rate.burst")
         Optional<Long> rateBurst();
 
@@ -42,7 +42,7 @@ public interface DeclaredLimits {
         @WithName("rate.queue-size")
         Optional<Long> rateQueueSize();
 
-        /** What is counted, separated by commas, such as ClientIp or Header:X-User-Id. Required. */
+        /** Request attributes that identify a client, separated by commas, such as ClientIp or Header:X-User-Id. Required. */
         Optional<String> key();
 
         /** Enforce, or Shadow to count without rejecting. */
@@ -68,18 +68,18 @@ public interface DeclaredLimits {
         @WithName("when.not-client-cidrs")
         Optional<String> whenNotClientCidrs();
 
-        /** What one request counts as. */
+        /** Number of units that one request consumes. */
         Optional<Long> cost();
 
         /** HTTP status of a rejection. */
         @WithName("response.status")
         Optional<Integer> responseStatus();
 
-        /** Draft, Legacy or None. */
+        /** Rate limit response headers: Draft, Legacy or None. */
         @WithName("response.headers")
         Optional<String> responseHeaders();
 
-        /** Allow, Deny or LocalShare. */
+        /** Behavior while Redis is unavailable: Allow, Deny or LocalShare. */
         Optional<String> onRedisFailure();
     }
 }

@@ -19,10 +19,10 @@ public interface DeclaredLocks {
     /** A lock that the application's properties declare. */
     @ConfigGroup
     interface Entry {
-        /** Prefix of its keys in Redis; by default derived from redtier.redis.key-prefix. */
+        /** Prefix of the lock's keys in Redis; by default derived from redtier.redis.key-prefix. */
         Optional<String> keyPrefix();
 
-        /** How long the lock outlives an owner that has died, such as 10s. Required. */
+        /** Lease duration: how long the lock stays held after its owner crashes, such as 10s. Required. */
         Optional<String> lease();
 
         /** How long a caller waits for the lock. */

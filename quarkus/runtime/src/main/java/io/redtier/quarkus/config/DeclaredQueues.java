@@ -20,7 +20,7 @@ public interface DeclaredQueues {
     /** A queue that the application's properties declare. */
     @ConfigGroup
     interface Entry {
-        /** Prefix of its keys in Redis; by default derived from redtier.redis.key-prefix. */
+        /** Prefix of the queue's keys in Redis; by default derived from redtier.redis.key-prefix. */
         Optional<String> keyPrefix();
 
         /** How many jobs a process runs concurrently. */
@@ -33,7 +33,7 @@ public interface DeclaredQueues {
         @WithName("backoff.initial")
         Optional<String> backoffInitial();
 
-        /** Growth of the delay with each retry. */
+        /** Factor by which the delay grows with each retry. */
         @WithName("backoff.factor")
         Optional<Integer> backoffFactor();
 
@@ -41,7 +41,7 @@ public interface DeclaredQueues {
         @WithName("backoff.max")
         Optional<String> backoffMax();
 
-        /** After how long a silent worker loses its job. */
+        /** How long a worker may send no heartbeat before its job is reassigned. */
         Optional<String> visibilityTimeout();
 
         /** How long the id of a completed job is remembered. */

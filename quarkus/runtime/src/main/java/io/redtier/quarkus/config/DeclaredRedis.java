@@ -10,7 +10,7 @@ import java.util.Optional;
 @ConfigRoot(phase = ConfigPhase.RUN_TIME)
 public interface DeclaredRedis {
 
-    /** host:port, redis://host:port or rediss://host:port; by default 127.0.0.1:6379. */
+    /** Address of Redis: host:port, redis://host:port or rediss://host:port; by default 127.0.0.1:6379. */
     Optional<String> address();
 
     /** ACL user. */

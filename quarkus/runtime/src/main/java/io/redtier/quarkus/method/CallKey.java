@@ -50,7 +50,7 @@ public final class CallKey {
         }
         if (found < 0) {
             throw new IllegalArgumentException(where + "there is no parameter \"" + words[0] + "\"; "
-                    + (parameters.length == 0 ? "the method has none, leave the key out" : remedy(parameters)));
+                    + (parameters.length == 0 ? "the method has no parameters, so omit the key" : remedy(parameters)));
         }
         List<Member> path = new ArrayList<>();
         Class<?> type = parameters[found].getType();
@@ -59,7 +59,7 @@ public final class CallKey {
             Member property = properties.get(word);
             if (property == null) {
                 throw new IllegalArgumentException(where + type.getName() + " has no property \"" + word + "\"; "
-                        + (properties.isEmpty() ? "it has none" : "write " + listed(properties.keySet())));
+                        + (properties.isEmpty() ? "the type has no properties" : "use " + listed(properties.keySet())));
             }
             path.add(Properties.readable(property));
             type = Properties.typeOf(property);
@@ -69,11 +69,11 @@ public final class CallKey {
 
     private static String remedy(Parameter[] parameters) {
         return parameters[0].isNamePresent()
-                ? "write "
+                ? "use "
                         + listed(Arrays.stream(parameters)
                                 .map(one -> "#" + one.getName())
                                 .toList())
-                : "the names are not in the class file, compile it with -parameters";
+                : "the class file has no parameter names, so compile it with -parameters";
     }
 
     private static String listed(Collection<String> names) {
@@ -94,7 +94,7 @@ public final class CallKey {
                 value = Properties.read(property, value);
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the key of a call can't be read", e);
+            throw new IllegalStateException("cannot read the key from the method's arguments", e);
         }
         return value == null ? NULL : value;
     }

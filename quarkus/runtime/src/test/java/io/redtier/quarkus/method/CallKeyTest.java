@@ -70,6 +70,6 @@ class CallKeyTest {
         assertThatThrownBy(() -> key("#order.custmer.id"))
                 .hasMessageContainingAll("CallKeyTest.pay", "\"custmer\"", "customer or number or paid");
         assertThatThrownBy(() -> key("#order.customer.")).hasMessageContainingAll("\"\"", "id or isNew");
-        assertThatThrownBy(() -> CallKey.parse("#id", method("payAll"))).hasMessageContaining("leave the key out");
+        assertThatThrownBy(() -> CallKey.parse("#id", method("payAll"))).hasMessageContaining("omit the key");
     }
 }

@@ -41,7 +41,7 @@ final class DevPolicies {
             throws IOException {
         if (!(JSON.readTree(written) instanceof ObjectNode tree)) {
             throw new IllegalArgumentException(
-                    "it is no JSON object; write {\"caches\": {\"products\": {\"ttl\": \"1h\"}}}");
+                    "the file is not a JSON object; use the form {\"caches\": {\"products\": {\"ttl\": \"1h\"}}}");
         }
         tree.remove("revision");
         tree.put("schemaVersion", tree.path("schemaVersion").asInt(1)).put("generation", generation);

@@ -54,9 +54,9 @@ final class DevRedis implements AutoCloseable {
         }
         follow();
         if (generation > 0) {
-            LOG.infof("Redis in memory, with the policies of %s", DevPolicies.FILE);
+            LOG.infof("started an in-memory Redis with the policies from %s", DevPolicies.FILE);
         } else {
-            LOG.infof("no policies for this app yet; write them into src/main/resources/%s", DevPolicies.FILE);
+            LOG.infof("this application has no policies yet; define them in src/main/resources/%s", DevPolicies.FILE);
         }
         var unused = follower.scheduleWithFixedDelay(this::follow, 1, 1, TimeUnit.SECONDS);
     }
@@ -91,7 +91,7 @@ final class DevRedis implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             // Unchecked exceptions, too: the next change must be seen.
-            LOG.warnf("the policies of %s can't be taken: %s", file.get(), e.getMessage());
+            LOG.warnf("cannot load the policies from %s: %s", file.get(), e.getMessage());
         }
     }
 

@@ -5,7 +5,7 @@ import io.quarkus.runtime.annotations.ConfigRoot;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** Settings of builds. */
+/** Build-time settings. */
 @ConfigMapping(prefix = "quarkus.redtier")
 @ConfigRoot(phase = ConfigPhase.BUILD_TIME)
 public interface RedtierBuildTimeConfig {
@@ -15,8 +15,9 @@ public interface RedtierBuildTimeConfig {
     /** Redis in dev mode and tests. */
     interface DevServices {
         /**
-         * Whether dev mode and tests get a Redis in memory, with the policies of {@code redtier/policies.json} among the
-         * resources, if no policy directory is configured or mounted, and the properties declare no policies.
+         * Whether dev mode and tests start an in-memory Redis with the policies from the resource
+         * {@code redtier/policies.json}. Applies only if no policy directory is configured or mounted, and the
+         * properties declare no policies.
          */
         @WithDefault("true")
         boolean enabled();

@@ -40,7 +40,7 @@ class DevPoliciesTest {
 
     @Test
     void whatIsWrongIsTold() {
-        assertThatThrownBy(() -> document("[]")).hasMessageContaining("write {");
+        assertThatThrownBy(() -> document("[]")).hasMessageContaining("use the form {");
         assertThatThrownBy(() -> document("{\"caches\": {\"products\": {\"ttl\": \"soon\"}}}"))
                 .hasMessageContainingAll("caches.products.ttl", "soon");
     }
