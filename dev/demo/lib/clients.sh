@@ -31,7 +31,7 @@ fetch_with() {
   if "$4" "$dir" "$list" >"$STATE/clients.log" 2>&1; then
     cp "$list" "$dir/"
   else
-    say "No $1: $(grep -v '^ *$' "$STATE/clients.log" | tail -n 1); what needs it is skipped."
+    say "$1 is not available: $(grep -v '^ *$' "$STATE/clients.log" | tail -n 1); the steps that need it are skipped."
     rm -rf "$dir"
   fi
 }

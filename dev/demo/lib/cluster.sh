@@ -13,7 +13,7 @@ java_program() { printf '%s' "${JAVA_HOME:+$JAVA_HOME/bin/}java"; }
 # A port as an option gives it, 0 for any free one.
 check_port() {
   [[ "$2" =~ ^[0-9]{1,5}$ ]] && [ "$2" -le 65535 ] \
-    || usage_error "$1: --port '$2' is no port; write a number from 1 to 65535"
+    || usage_error "$1: --port '$2' is not a valid port; use a number from 1 to 65535"
 }
 
 # Builds the devcluster jar where it is missing or older than its source.
@@ -30,7 +30,7 @@ ensure_devcluster() {
   fi
   touch "$begun"
   progress "built the embedded cluster from source" build_jars -pl :redtier-devcluster
-  progress "prepared its quick start" archive_classes
+  progress "archived its classes for a faster start" archive_classes
   mv "$begun" "$stamp"
   exec 8>&-
 }
@@ -65,7 +65,7 @@ launch_cluster() {
   until grep -q '^ready ' "$log"; do
     if ! kill -0 "$CLUSTER_PID" 2>/dev/null; then
       CLUSTER_PID=
-      die "the embedded cluster did not start: $(tail -n 1 "$log")$(! grep -q 'Address already in use' "$log" || echo '; choose another --port, or leave it out for any free one')"
+      die "the embedded cluster did not start: $(tail -n 1 "$log")$(! grep -q 'Address already in use' "$log" || echo '; choose another --port, or omit it to use any free port')"
     fi
     if [ $((SECONDS - begin)) -ge "$CLUSTER_START_LIMIT" ]; then
       kill_cluster "$CLUSTER_PID"
@@ -94,7 +94,7 @@ cluster() {
   case "$action" in
     up | down | status | kubeconfig) ;;
     "") usage_error "cluster needs up, down, status or kubeconfig" ;;
-    *) usage_error "cluster: unknown action '$action'; write up, down, status or kubeconfig" ;;
+    *) usage_error "cluster: unknown action '$action'; use up, down, status or kubeconfig" ;;
   esac
   while [ $# -gt 0 ]; do
     case "$action $1" in
@@ -102,13 +102,13 @@ cluster() {
       *" --name") [ $# -gt 1 ] || usage_error "cluster $action: --name needs a name" ; name=$2 named=yes ;;
       "up --port") [ $# -gt 1 ] || usage_error "cluster up: --port needs a number from 1 to 65535" ; port=$2 ;;
       "up --images") [ $# -gt 1 ] || usage_error "cluster up: --images needs a file" ; images+=(--images "$2") ;;
-      "up "*) usage_error "cluster up: unknown option '$1'; write --name NAME, --port PORT, --images FILE or --real" ;;
-      *) usage_error "cluster $action: unknown option '$1'; write --name NAME or --real" ;;
+      "up "*) usage_error "cluster up: unknown option '$1'; use --name NAME, --port PORT, --images FILE or --real" ;;
+      *) usage_error "cluster $action: unknown option '$1'; use --name NAME or --real" ;;
     esac
     shift 2
   done
   [[ "$name" =~ ^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$ ]] \
-    || usage_error "cluster: --name '$name' is no name; write up to 40 lower-case letters, digits and dashes"
+    || usage_error "cluster: --name '$name' is not a valid name; use up to 40 lower-case letters, digits and dashes"
   check_port "cluster up" "$port"
   CLUSTER=$CLUSTERS/$name
   # Without --name, down and kubeconfig mean the real cluster if the default embedded cluster does not exist.
@@ -182,7 +182,7 @@ cluster_down() {
   if pid=$(cluster_pid "$CLUSTER"); then kill_cluster "$pid"; fi
   rm -rf "$CLUSTER" "$CLUSTERS/.$1.lock"
   rmdir "$CLUSTERS" 2>/dev/null || :
-  say "Cluster '$1' is down; nothing is left of it."
+  say "Cluster '$1' is stopped and removed."
 }
 
 # All clusters of this checkout, or the named one, which has to be up then.
@@ -198,7 +198,7 @@ cluster_status() {
       printf '%-20s %-9s %-8s %-8s %s\n' "${dir##*/}" up "$pid" "$(awk '/^VmRSS/ { printf "%dMi", $2 / 1024 }' "/proc/$pid/status")" \
         "$(sed -n 's/^ready .*server=//p' "$dir/log")"
     else
-      printf '%-20s %-9s %-8s %-8s %s\n' "${dir##*/}" died - - "log: $dir/log; clear up with: ./redtier cluster down$(name_option "${dir##*/}")"
+      printf '%-20s %-9s %-8s %-8s %s\n' "${dir##*/}" died - - "log: $dir/log; clean up with: ./redtier cluster down$(name_option "${dir##*/}")"
     fi
   done
   if [ -z "$2" ] && real_cluster_exists; then

@@ -8,15 +8,15 @@ CONTAINER_BASE=localhost/redtier-base:bookworm
 containers_obstacle() {
   local reason
   if [ "$(id -u)" != 0 ]; then
-    echo "containers need root here"
+    echo "running containers on this machine requires root"
   elif ! command -v apt-get >/dev/null; then
-    echo "their base is made of Debian packages, and this is no Debian or Ubuntu"
+    echo "the base image is built from Debian packages, and this system is not Debian or Ubuntu"
   else
     ensure_programs podman:podman runc:runc debootstrap:debootstrap docker-registry:docker-registry >&2
     use_own_storage
     # A static program of this machine is enough to see whether containers run.
     podman image exists localhost/redtier-probe || tar c -C / sbin/ldconfig | podman import -q - localhost/redtier-probe >/dev/null 2>&1 || :
-    reason=$(podman run --rm --memory 64m localhost/redtier-probe /sbin/ldconfig --version 2>&1 >/dev/null) || echo "podman can't run them: $(tail -n 1 <<<"$reason")"
+    reason=$(podman run --rm --memory 64m localhost/redtier-probe /sbin/ldconfig --version 2>&1 >/dev/null) || echo "podman cannot run containers: $(tail -n 1 <<<"$reason")"
   fi
 }
 

@@ -30,7 +30,7 @@ demo() {
         shift
         ;;
       --yes) confirmed=yes ;;
-      *) usage_error "demo: unknown option '$1'; write --script [STORY], --port PORT, --real-api or --context NAME" ;;
+      *) usage_error "demo: unknown option '$1'; use --script [SCENARIO], --port PORT, --real-api or --context NAME" ;;
     esac
     shift
   done
@@ -43,14 +43,14 @@ demo() {
     [ -z "$registry$confirmed" ] || usage_error "demo: --registry and --yes need --context NAME"
   fi
   if [ "$CLUSTER_COMMAND" = real ]; then
-    [ "$DEMO_PORT" = 0 ] || usage_error "demo: --port does not go with --real-api, whose port is any free one"
+    [ "$DEMO_PORT" = 0 ] || usage_error "demo: --port cannot be combined with --real-api, which always uses a free port"
     check_assets "demo --real-api"
     [ -x "$KUBEBUILDER_ASSETS/kube-controller-manager" ] \
-      || die "demo --real-api: there is no kube-controller-manager in '$KUBEBUILDER_ASSETS', without which no pods are made."
-    [ "$story" != kubectl ] || usage_error "demo: the story kubectl does not go with --real-api: its nodes have no logs, exec or port-forward"
+      || die "demo --real-api: there is no kube-controller-manager in '$KUBEBUILDER_ASSETS'; it is required to create pods."
+    [ "$story" != kubectl ] || usage_error "demo: the scenario kubectl cannot run with --real-api, whose nodes do not support logs, exec or port-forward"
   fi
   [ -z "$story" ] || [ -f "$ROOT/dev/demo/stories/$story" ] \
-    || usage_error "demo: no story '$story'; there are: $(cd "$ROOT/dev/demo/stories" && echo *)"
+    || usage_error "demo: unknown scenario '$story'; choose one of: $(cd "$ROOT/dev/demo/stories" && echo *)"
   if [ -n "$context" ]; then
     demo_on_context "$context" "$story" "$registry" "$confirmed"
     return
@@ -59,7 +59,7 @@ demo() {
   local started=$SECONDS
   mkdir -p "$STATE"
   exec 9>"$STATE/demo.lock"
-  flock -n 9 || die "a demo already runs from this checkout; stop it with Ctrl-C first."
+  flock -n 9 || die "a demo is already running from this checkout; stop it with Ctrl-C first."
   trap stop_demo EXIT
   trap 'exit 130' INT TERM
   ensure_tools
@@ -106,7 +106,7 @@ perform_story() {
   # shellcheck source=dev/demo/stories/tour
   . "$ROOT/dev/demo/stories/$story"
   say ""
-  say "Story '$story': $STEPS_DONE steps, all true. In all $((SECONDS - started)) s."
+  say "Scenario '$story': all $STEPS_DONE steps passed in $((SECONDS - started)) s."
 }
 
 build() {
@@ -157,9 +157,9 @@ start_demo() {
     ensure_programs ip:iproute2
     # All have the same networks; the cluster holds the lock, too.
     exec 7>/tmp/redtier-real-api.lock
-    flock -n 7 || die "a demo --real-api already runs on this machine; stop it with Ctrl-C first."
+    flock -n 7 || die "a demo --real-api is already running on this machine; stop it with Ctrl-C first."
     HAS_NETWORKS=yes
-    pod_networks replace || die "demo --real-api: the networks of pods and Services can't be given to the loopback interface: run as root"
+    pod_networks replace || die "demo --real-api: cannot route the pod and Service networks to the loopback interface; run as root"
   fi
   launch_cluster "$DEMO" "$STATE/cluster.log" --images "$ROOT/dev/demo/images.json" "${port[@]}"
   echo "$CLUSTER_PID" >"$STATE/cluster.pid"
@@ -195,7 +195,7 @@ deploy() {
   progress "sample app is up (2 replicas)" kubectl -n shop rollout status deployment/catalog --timeout="${DEMO_TIMEOUT:-180s}"
   APP=http://$(kubectl -n shop get service catalog -o jsonpath='{.spec.clusterIP}:{.spec.ports[0].port}')
   export APP
-  progress "both instances run the policies" instances_have_policies
+  progress "both instances have applied the policies" instances_have_policies
 }
 
 instances_have_policies() {
@@ -208,28 +208,28 @@ instances_have_policies() {
     [ "$without" -gt 0 ] || return 0
     sleep 0.5
   done
-  echo "$without instances have no policy document or do not reach Redis"
+  echo "$without instances have no policy document or cannot reach Redis"
   return 1
 }
 
 show_what_to_try() {
   cat <<TRY
 
-The shop answers at $APP (only from this machine). In a second terminal:
+The shop is available at $APP (from this machine only). In a second terminal:
 
   export KUBECONFIG=$KUBECONFIG PATH=$TOOLS:\$PATH
   kubectl get rdc,cpol,rlim,pods -A
 
-Five things to try, and what to change then:
+Try these five requests, then change a rate limit:
 
   curl -i $APP/api/v1/products/1          # once: X-Cache: miss; again: X-Cache: hit
   curl -i -X PUT -H 'Content-Type: application/json' -d '{"name":"Tea","priceCents":450}' $APP/api/v1/products/1
   curl -i -X POST -H 'Content-Type: application/json' -d '{"orderId":"o-1","userId":"u-1","amountCents":900}' $APP/api/v1/payments   # again: 409
   for i in \$(seq 25); do curl -s -o /dev/null -w '%{http_code} ' -H 'X-User-Id: ann' $APP/api/v1/products/2; done   # 429 at the end
-  curl -s $APP/api/v1/policy              # what this instance has in force, and since which generation
+  curl -s $APP/api/v1/policy              # the policies in effect in this instance, and their generation
   kubectl -n shop patch ratelimitpolicy catalog-limits --type=merge -p '{"spec":{"limits":{"per-user":{"rate":{"limit":5}}}}}'   # now try the two lines above again
 
-Watch it live, and cause trouble: $APP/
+Watch the shop live and inject faults: $APP/
 Ctrl-C stops everything that was started here.
 TRY
 }
@@ -264,7 +264,7 @@ clean() {
   [ $# -eq 0 ] || usage_error "clean takes no options"
   mkdir -p "$STATE"
   exec 9>"$STATE/demo.lock"
-  flock -n 9 || die "a demo runs from this checkout; stop it with Ctrl-C first."
+  flock -n 9 || die "a demo is running from this checkout; stop it with Ctrl-C first."
   local dir
   for dir in "$CLUSTERS"/*/; do
     if cluster_pid "${dir%/}" >/dev/null; then
@@ -274,5 +274,5 @@ clean() {
   ! real_cluster_exists || die "the real cluster is up; stop it first: ./redtier cluster down --real"
   stop_leftover
   rm -rf "$STATE" "$ROOT"/{*,dev/*}/target
-  say "Removed $STATE and the modules' target folders."
+  say "Removed $STATE and the modules' target directories."
 }

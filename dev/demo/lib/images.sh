@@ -10,7 +10,7 @@ images() {
       --push | --load | --platform | --base | --tool)
         [ $# -gt 1 ] && [ -n "$2" ] && [ "${2#-}" = "$2" ] || usage_error "images: $1 needs $(image_option_value "$1")"
         ;;
-      *) usage_error "images: unknown option '$1'; write --push REGISTRY, --load CLUSTER, --platform LIST, --base IMAGE or --tool NAME" ;;
+      *) usage_error "images: unknown option '$1'; use --push REGISTRY, --load CLUSTER, --platform LIST, --base IMAGE or --tool NAME" ;;
     esac
     case "$1" in
       --push) push=${2%/} ;;
@@ -24,7 +24,7 @@ images() {
   check_image_options
   choose_container_tool "$tool"
   [ -z "$load" ] || command -v "$load" >/dev/null \
-    || die "images --load $load: there is no $load on PATH; install it, or push the images to a registry that the cluster reads: --push REGISTRY"
+    || die "images --load $load: there is no $load on PATH; install it, or push the images to a registry that the cluster can pull from: --push REGISTRY"
   mkdir -p "$STATE"
   version=$(sed -n 's/^appVersion: //p' "$ROOT/helm/redtier/Chart.yaml")
   revision=$(git -C "$ROOT" rev-parse HEAD 2>/dev/null) || revision=unknown
@@ -42,7 +42,7 @@ images() {
 image_option_value() {
   case "$1" in
     --push) echo "a registry, such as registry.example.com/redtier" ;;
-    --load) echo "a kind of cluster: kind, minikube or k3d" ;;
+    --load) echo "a cluster type: kind, minikube or k3d" ;;
     --platform) echo "a list, such as linux/amd64,linux/arm64" ;;
     --base) echo "the full name of an image with Java 17 or later" ;;
     --tool) echo "docker, podman or buildah" ;;
@@ -50,15 +50,15 @@ image_option_value() {
 }
 
 check_image_options() {
-  case "$load" in "" | kind | minikube | k3d) ;; *) usage_error "images: --load '$load' is unknown; write kind, minikube or k3d" ;; esac
-  case "$tool" in "" | docker | podman | buildah) ;; *) usage_error "images: --tool '$tool' is unknown; write docker, podman or buildah" ;; esac
+  case "$load" in "" | kind | minikube | k3d) ;; *) usage_error "images: --load '$load' is unknown; use kind, minikube or k3d" ;; esac
+  case "$tool" in "" | docker | podman | buildah) ;; *) usage_error "images: --tool '$tool' is unknown; use docker, podman or buildah" ;; esac
   [[ "$platform" =~ ^(linux/[a-z0-9]+(/v[0-9]+)?(,linux/[a-z0-9]+(/v[0-9]+)?)*)?$ ]] \
-    || usage_error "images: --platform '$platform' is no list of platforms; write them like linux/amd64,linux/arm64"
+    || usage_error "images: --platform '$platform' is not a valid platform list; use the form linux/amd64,linux/arm64"
   [[ "$push" =~ ^([a-zA-Z0-9.-]+(:[0-9]+)?(/[a-z0-9._/-]+)?)?$ ]] \
-    || usage_error "images: --push '$push' is no registry; write it like registry.example.com/redtier, without https:// and tag"
+    || usage_error "images: --push '$push' is not a valid registry; use the form registry.example.com/redtier, without https:// or a tag"
   if [[ "$platform" == *,* ]]; then
-    [ -z "$load" ] || usage_error "images: --load takes images for this machine; leave out --platform, or name one platform"
-    [ -n "$push" ] || usage_error "images: images for several platforms are for a registry; add --push REGISTRY"
+    [ -z "$load" ] || usage_error "images: --load supports only one platform; omit --platform, or name a single platform"
+    [ -n "$push" ] || usage_error "images: multi-platform images must be pushed to a registry; add --push REGISTRY"
   fi
   # A host alone: the folder is Redtier's.
   [[ -z "$push" || "$push" == */* ]] || push=$push/redtier
@@ -76,7 +76,7 @@ choose_container_tool() {
     problem=${problem:-$(container_tool_problem "$candidate" "$reason")}
   done
   [ -z "$problem" ] || die "images: $problem"
-  [ -z "${1:-}" ] || die "images: there is no $1 on PATH; install it, or leave out --tool to take what is there."
+  [ -z "${1:-}" ] || die "images: there is no $1 on PATH; install it, or omit --tool to use any installed tool."
   die "images: needs docker, podman or buildah, and none is on PATH; on Debian and Ubuntu: apt-get install buildah"
 }
 
@@ -84,8 +84,8 @@ container_tool_problem() {
   local reason
   reason=$(grep -v '^ *$' <<<"$2" | tail -n 1)
   case "$1 $2" in
-    docker*"permission denied"*) echo "you may not use docker; run this with sudo, or add yourself to its group: sudo usermod -aG docker \$USER, and log in again" ;;
-    docker*) echo "docker is installed, but its daemon does not answer (${reason:-no reason given}); start it: sudo systemctl start docker, or Docker Desktop" ;;
+    docker*"permission denied"*) echo "you do not have permission to use docker; run this with sudo, or add yourself to its group: sudo usermod -aG docker \$USER, and log in again" ;;
+    docker*) echo "docker is installed, but its daemon does not respond (${reason:-no reason given}); start it: sudo systemctl start docker, or Docker Desktop" ;;
     *) echo "$1 does not work here: ${reason:-no reason given}" ;;
   esac
 }
@@ -105,7 +105,7 @@ prepare_jars() {
   rm -rf "$IMAGE_JARS"
   for module in "${IMAGE_MODULES[@]}"; do
     reason=$(gather_jars "$module" "$IMAGE_JARS/$module" 2>&1) \
-      || die "images: the jars can't be copied to $IMAGE_JARS: $(tail -n 1 <<<"$reason")"
+      || die "images: cannot copy the jars to $IMAGE_JARS: $(tail -n 1 <<<"$reason")"
   done
 }
 
@@ -198,27 +198,27 @@ explain_container_error() {
   last=$(grep -v '^ *$' "$log" | grep -i 'error\|denied\|failed' | tail -n 1 | cut -c 1-300)
   [ -n "$last" ] || last=$(tail -n 1 "$log" | cut -c 1-300)
   if grep -qi 'no space left on device\|disk quota exceeded' "$log"; then
-    echo "the disk is full; make room, for example with: $TOOL $([ "$TOOL" = buildah ] && echo 'rmi --prune' || echo 'system prune')"
+    echo "the disk is full; free some space, for example with: $TOOL $([ "$TOOL" = buildah ] && echo 'rmi --prune' || echo 'system prune')"
   elif grep -qi 'buildx component is missing\|unknown command.*buildx\|buildx.*is not a docker command' "$log"; then
     echo "docker lacks buildx; install the package docker-buildx-plugin (docker-buildx on Debian and Ubuntu)"
   elif grep -qi 'multi-platform build is not supported\|multiple platforms feature' "$log"; then
-    echo "docker's present builder makes images for this machine only; make another one: docker buildx create --use"
+    echo "docker's current builder supports only this machine's platform; create another builder: docker buildx create --use"
   elif grep -qi 'no nodes found for cluster\|profile .* not found\|no cluster\|failed to get cluster' "$log"; then
     echo "there is no such cluster ($last); start it first: $([ "$load" = minikube ] && echo 'minikube start' || echo "$load create cluster")"
   elif grep -qi 'toomanyrequests\|rate limit' "$log"; then
-    echo "the registry was asked too often ($last); log in, which allows more: $TOOL login $registry"
+    echo "the registry's rate limit was reached ($last); log in for a higher limit: $TOOL login $registry"
   elif grep -qi 'unauthorized\|authentication required\|access.* denied\|denied: \|forbidden' "$log"; then
-    echo "the registry refuses ($last); log in with an account that may do this: $TOOL login $registry"
+    echo "the registry denied access ($last); log in with an account that has permission: $TOOL login $registry"
   elif grep -qi 'server gave http response to https client\|x509' "$log"; then
-    echo "the registry's certificate is not trusted, or it has none ($last); add its CA to those of this machine"
+    echo "the registry's certificate is not trusted, or it has none ($last); add its CA to this machine's trust store"
   elif grep -qi 'connection refused\|no such host\|i/o timeout\|timeout exceeded\|network is unreachable\|manifest unknown\|not found: manifest\|error initializing source\|failed to resolve source metadata' "$log"; then
     if [ -z "$pushed" ]; then
-      echo "the base image can't be fetched ($last); name one that this machine can reach: --base IMAGE"
+      echo "the base image cannot be pulled ($last); choose an image that this machine can reach: --base IMAGE"
     else
-      echo "the registry $registry does not answer ($last); check its name"
+      echo "the registry $registry does not respond ($last); check its name"
     fi
   else
-    echo "$last; all of it: $log"
+    echo "$last; full log: $log"
   fi
 }
 
@@ -235,5 +235,5 @@ show_images() {
     say "Next: ./redtier images --load kind (or minikube, k3d), or --push REGISTRY"
     return
   fi
-  say "Install them: helm install redtier helm/redtier --namespace redtier-system --create-namespace${values[*]:-}"
+  say "Install Redtier with these images: helm install redtier helm/redtier --namespace redtier-system --create-namespace${values[*]:-}"
 }

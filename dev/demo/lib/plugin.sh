@@ -5,12 +5,12 @@ plugin() {
   while [ $# -gt 0 ]; do
     case "$1" in
       --bin)
-        [ $# -gt 1 ] || usage_error "plugin: --bin needs a folder"
+        [ $# -gt 1 ] || usage_error "plugin: --bin needs a directory"
         bin=$2
         shift
         ;;
       --remove) remove=yes ;;
-      *) usage_error "plugin: unknown option '$1'; write --bin FOLDER or --remove" ;;
+      *) usage_error "plugin: unknown option '$1'; use --bin DIR or --remove" ;;
     esac
     shift
   done
@@ -20,13 +20,13 @@ plugin() {
     return
   fi
   ensure_jdk
-  mkdir -p "$STATE" "$bin" "$(dirname "$home")" || die "plugin: can't write to $bin; choose another folder: --bin FOLDER"
+  mkdir -p "$STATE" "$bin" "$(dirname "$home")" || die "plugin: cannot write to $bin; choose another directory with --bin DIR"
   progress "built the plugin from source" build_jars -pl :redtier-kubectl -am
-  progress "installed it, with a quick start" install_plugin "$bin" "$home"
+  progress "installed the plugin and archived its classes for a faster start" install_plugin "$bin" "$home"
   say "kubectl redtier status -A"
   case ":$PATH:" in
     *":$bin:"*) ;;
-    *) say "kubectl finds it once $bin is on the PATH: export PATH=$bin:\$PATH" ;;
+    *) say "To let kubectl find the plugin, add $bin to PATH: export PATH=$bin:\$PATH" ;;
   esac
 }
 

@@ -32,7 +32,7 @@ fetch_server() {
     redis-8.0) unpack_server "$1" trixie redis-server redis-tools ;;
     valkey-8.0) unpack_server "$1" "bookworm bookworm-backports" valkey-server valkey-tools ;;
     valkey-9.1) unpack_server "$1" sid valkey-server valkey-tools ;;
-    *) die "no server '$1'; there are redis-8.0, valkey-8.0 and valkey-9.1" ;;
+    *) die "unknown server '$1'; use redis-8.0, valkey-8.0 or valkey-9.1" ;;
   esac
 }
 
@@ -60,7 +60,7 @@ PROGRAM
   cp "$dir/bin/redis-server" "$dir/bin/redis-sentinel"
   found=$("$dir/bin/redis-server" --version 2>&1) || :
   if [[ "$found" != *" v=$version."* ]]; then
-    say "No $name: Debian's says '$(tail -n 1 <<<"$found")'; what needs it is skipped."
+    say "$name is not available: the Debian build reports '$(tail -n 1 <<<"$found")'; the tests that need it are skipped."
     rm -rf "$dir"
     return 1
   fi

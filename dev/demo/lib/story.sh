@@ -16,7 +16,7 @@ step() {
 seen() { printf '      %s\n' "$*"; }
 
 untrue() {
-  printf '    NOT TRUE: %s\n' "$*" >&2
+  printf '    FAILED: %s\n' "$*" >&2
   kubectl get pods -A -o wide >&2 || :
   kubectl get rdc,cpol,rlim -A >&2 2>/dev/null || :
   exit 1

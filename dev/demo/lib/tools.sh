@@ -45,10 +45,10 @@ jdk_is_usable() {
 install_packages() {
   local as_root=()
   command -v apt-get >/dev/null \
-    || die "missing: $*. This is no Debian or Ubuntu: install them with your package manager and run this again."
+    || die "missing packages: $*. This system is not Debian or Ubuntu; install them with your package manager and run this again."
   if [ "$(id -u)" != 0 ]; then
     command -v sudo >/dev/null \
-      || die "missing: $*. Run as root: apt-get install $*"
+      || die "missing packages: $*. Run as root: apt-get install $*"
     as_root=(sudo)
   fi
   say "Installing Debian packages: $*"
@@ -69,10 +69,10 @@ ROOT_SCRIPT
 
 ensure_jdk() {
   jdk_is_usable && return
-  [ -z "${JAVA_HOME:-}" ] || die "JAVA_HOME=$JAVA_HOME is no JDK 17 or later; point it to one or unset it."
+  [ -z "${JAVA_HOME:-}" ] || die "JAVA_HOME=$JAVA_HOME is not a JDK 17 or later; point it to such a JDK or unset it."
   # Debian 13 has a later one only.
   install_packages "$(apt-cache show openjdk-17-jdk-headless >/dev/null 2>&1 && echo openjdk-17-jdk-headless || echo default-jdk-headless)"
-  jdk_is_usable || die "the java on PATH is no JDK 17 or later; set JAVA_HOME to one."
+  jdk_is_usable || die "the java on PATH is not a JDK 17 or later; set JAVA_HOME to such a JDK."
 }
 
 # ensure_programs PROGRAM:PACKAGE...: installs what is missing.
@@ -90,7 +90,7 @@ ensure_cluster_tools() {
   ensure_jdk
   ensure_programs redis-server:redis-server redis-sentinel:redis-sentinel redis-cli:redis-tools bwrap:bubblewrap nsenter:util-linux
   bwrap --unshare-user --unshare-pid --ro-bind / / --proc /proc true 2>/dev/null \
-    || die "bubblewrap cannot make user namespaces here; as root: sysctl -w kernel.unprivileged_userns_clone=1 (Debian) or sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 (Ubuntu)."
+    || die "bubblewrap cannot create user namespaces here; as root: sysctl -w kernel.unprivileged_userns_clone=1 (Debian) or sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 (Ubuntu)."
 }
 
 ensure_tools() {
@@ -182,7 +182,7 @@ fetch_redis_exporter() {
 runs() {
   local reason
   reason=$("$2" --version 2>&1) && return
-  say "No $1: $(tail -n 1 <<<"$reason"); what needs it is skipped."
+  say "$1 is not available: $(tail -n 1 <<<"$reason"); the tests and steps that need it are skipped."
   rm -rf "${TOOLS:?}/$1"
   return 1
 }
@@ -198,7 +198,7 @@ unpack_packages() {
   local name=$1 suites=$2 dir=$TOOLS/$1 work=$TOOLS/.fetch-$1
   shift 2
   if ! command -v apt-get >/dev/null || ! command -v dpkg-deb >/dev/null || [ ! -f "$keyring" ]; then
-    say "No ${name#.all-}: this is no Debian; what needs it is skipped."
+    say "${name#.all-} is not available: this system is not Debian; the tests and steps that need it are skipped."
     return 1
   fi
   rm -rf "$work" "$dir" && mkdir -p "$work/lists/partial" "$work/cache/archives/partial" "$work/root"
@@ -211,7 +211,7 @@ unpack_packages() {
     && for package in $(find . -name '*.deb'); do dpkg-deb -x "$package" root || exit 1; done) >"$work/log" 2>&1; then
     mv "$work/root" "$dir"
   else
-    say "No ${name#.all-}: $(tail -n 1 "$work/log"); what needs it is skipped."
+    say "${name#.all-} is not available: $(tail -n 1 "$work/log"); the tests and steps that need it are skipped."
     status=1
   fi
   rm -rf "$work"
