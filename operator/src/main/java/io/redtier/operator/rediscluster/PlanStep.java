@@ -3,13 +3,16 @@ package io.redtier.operator.rediscluster;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.ObservationStep.Observed;
-import io.redtier.operator.rediscluster.PlanExecution.Outcome;
-import io.redtier.operator.rediscluster.StatusReport.StatusContext;
+import io.redtier.operator.rediscluster.execution.PlanExecution;
+import io.redtier.operator.rediscluster.execution.PlanExecution.Outcome;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,17 +56,17 @@ final class PlanStep {
             RedisCluster cluster,
             ClusterState state,
             Observed observed,
-            StatusContext more,
+            StatusContext details,
             List<Step> relabelled,
             Context<RedisCluster> context) {
         Optional<BlockingError> missing = ClientAccess.missing(
-                cluster, context.getSecondaryResources(Service.class), more.bound(), state.error());
+                cluster, context.getSecondaryResources(Service.class), details.bound(), state.error());
         List<Step> planned = state.plan().steps();
         ClusterState before = state.with(
                 Optional.empty(), missing.or(() -> ClientAccess.wrongEndpoint(cluster, planned, relabelled)));
         Outcome outcome = Outcome.nothing();
         if (!ClusterSpec.isPaused(cluster)) {
-            report.announce(cluster, before, more, context);
+            report.announce(cluster, before, details, context);
             outcome = execution.execute(
                     state.plan(), cluster.getMetadata().getNamespace(), observed.credentials(), relabelled);
         }

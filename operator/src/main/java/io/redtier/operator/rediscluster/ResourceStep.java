@@ -3,16 +3,25 @@ package io.redtier.operator.rediscluster;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.AppliedInputs.Inputs;
-import io.redtier.operator.rediscluster.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.BlockingErrors;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.resources.AppliedInputs;
+import io.redtier.operator.rediscluster.resources.AppliedInputs.Inputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.operator.rediscluster.storage.UnboundClaims;
+import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
+import io.redtier.operator.rediscluster.storage.VolumeClasses;
+import io.redtier.operator.rediscluster.storage.VolumeExpansion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,26 +29,25 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Applies the Kubernetes objects of a RedisCluster, and expands its volumes. Thread-safe. */
-final class ResourceStep {
+public final class ResourceStep {
 
     private final Clock clock;
     private final Duration progressDeadline;
     private final VolumeExpansion volumes;
-    private final VolumeNotes notes;
+    private final VolumeAnnotations notes;
     private final LoadingPods loads;
     private final AppliedInputs applied;
 
     /** @param progressDeadline how long the first pod of a newer template may take to become ready */
-    ResourceStep(Clock clock, Duration progressDeadline) {
+    ResourceStep(ClusterMemory memory, Clock clock, Duration progressDeadline) {
         this.clock = clock;
         this.progressDeadline = progressDeadline;
-        this.volumes = new VolumeExpansion(clock);
-        this.notes = new VolumeNotes(clock);
-        this.loads = new LoadingPods(clock);
-        this.applied = new AppliedInputs(clock);
+        this.volumes = new VolumeExpansion(memory, clock);
+        this.notes = new VolumeAnnotations(clock);
+        this.loads = new LoadingPods(memory, clock);
+        this.applied = new AppliedInputs(memory, clock);
     }
 
     /**
@@ -97,23 +105,17 @@ final class ResourceStep {
                         clock.instant());
     }
 
-    /** To be called when a RedisCluster is deleted. */
-    void forget(String clusterUid) {
-        volumes.forget(clusterUid);
-        loads.forget(clusterUid);
-        applied.forget(clusterUid);
-    }
-
     /**
      * Pods that were loading their data, which may take any time, by UID of their RedisCluster. Their deadline to become
      * ready counts only from then on. Losing this costs a pod that time, if it has just finished loading. Thread-safe.
      */
-    static final class LoadingPods {
+    public static final class LoadingPods {
 
         private final Clock clock;
-        private final Map<String, Map<String, Instant>> seen = new ConcurrentHashMap<>();
+        private final Slot<Map<String, Instant>> seen;
 
-        LoadingPods(Clock clock) {
+        public LoadingPods(ClusterMemory memory, Clock clock) {
+            this.seen = memory.slot();
             this.clock = clock;
         }
 
@@ -122,7 +124,7 @@ final class ResourceStep {
          *
          * @param loading names of those that do now
          */
-        Set<String> with(String clusterUid, Set<String> loading, Duration patience) {
+        public Set<String> with(String clusterUid, Set<String> loading, Duration patience) {
             Instant now = clock.instant();
             Map<String, Instant> last = new HashMap<>(seen.getOrDefault(clusterUid, Map.of()));
             last.values().removeIf(at -> !at.plus(patience).isAfter(now));
@@ -133,11 +135,6 @@ final class ResourceStep {
                 seen.put(clusterUid, last);
             }
             return Set.copyOf(last.keySet());
-        }
-
-        /** To be called when a RedisCluster is deleted. */
-        void forget(String clusterUid) {
-            seen.remove(clusterUid);
         }
     }
 }

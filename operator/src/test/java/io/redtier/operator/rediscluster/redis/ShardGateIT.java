@@ -6,16 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.cluster.ClusterNodesEntry;
-import io.redtier.operator.rediscluster.cluster.ShardNode;
-import io.redtier.operator.rediscluster.cluster.ShardStep;
-import io.redtier.operator.rediscluster.cluster.ShardStep.AddSlots;
-import io.redtier.operator.rediscluster.cluster.ShardStep.Attach;
-import io.redtier.operator.rediscluster.cluster.ShardStep.Forget;
-import io.redtier.operator.rediscluster.cluster.ShardStep.Handover;
-import io.redtier.operator.rediscluster.cluster.ShardStep.Meet;
-import io.redtier.operator.rediscluster.cluster.ShardStep.Takeover;
-import io.redtier.operator.rediscluster.cluster.Slots;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
+import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.operator.rediscluster.sharding.ShardStep;
+import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
+import io.redtier.operator.rediscluster.sharding.Slots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,7 +46,7 @@ class ShardGateIT {
     private static final String WHY = "the test asks for it";
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(connections, Clock.systemUTC());
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
     private final StepExecutor executor = new StepExecutor(connections);
 
     @TempDir
