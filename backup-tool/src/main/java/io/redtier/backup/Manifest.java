@@ -70,8 +70,8 @@ record Manifest(
 
     static Manifest read(BackupStorage storage, String path) throws IOException {
         return find(storage, path)
-                .orElseThrow(() -> new IOException("there is no backup in " + path
-                        + "; use the directory from status.path of the RedisBackup"));
+                .orElseThrow(() -> new IOException(
+                        "there is no backup in " + path + "; use the directory from status.path of the RedisBackup"));
     }
 
     /** Empty if no backup was finished in that folder. */

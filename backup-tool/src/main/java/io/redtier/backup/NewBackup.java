@@ -145,8 +145,8 @@ final class NewBackup {
                 .mapToInt(NewBackup::size)
                 .sum();
         if (config.mode().equals("Cluster") && owned != SLOTS) {
-            throw new IOException(
-                    "the shards own " + owned + " of " + SLOTS + " slots; the backup is retried when all slots are assigned");
+            throw new IOException("the shards own " + owned + " of " + SLOTS
+                    + " slots; the backup is retried when all slots are assigned");
         }
         return all;
     }

@@ -140,7 +140,8 @@ final class S3Storage implements BackupStorage {
             return new StorageException(
                     "the object store denied access to bucket " + bucket + " (" + code + ")"
                             + (login
-                                    ? ": correct the Secret in s3.secretRef, or grant it permission to " + "read, write, list and delete in the bucket"
+                                    ? ": correct the Secret in s3.secretRef, or grant it permission to "
+                                            + "read, write, list and delete in the bucket"
                                     : ""),
                     e);
         }

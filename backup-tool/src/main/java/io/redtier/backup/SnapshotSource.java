@@ -145,8 +145,7 @@ final class SnapshotSource implements AutoCloseable {
     }
 
     private static IOException brokenOff() {
-        return new EOFException(
-                "the Redis node aborted the snapshot; it may have restarted or run out of memory");
+        return new EOFException("the Redis node aborted the snapshot; it may have restarted or run out of memory");
     }
 
     /** The first line of the answer, which is no refusal. */

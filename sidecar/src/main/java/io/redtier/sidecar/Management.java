@@ -86,7 +86,9 @@ final class Management implements Handler<HttpServerRequest> {
                     new JsonObject()
                             .put(
                                     "error",
-                                    "only this pod and its kubelet may call this endpoint, because it drains" + " client connections; the preStop hook needs the header Authorization:" + " Bearer with the sidecar's REDTIER_QUIET_TOKEN"));
+                                    "only this pod and its kubelet may call this endpoint, because it drains"
+                                            + " client connections; the preStop hook needs the header Authorization:"
+                                            + " Bearer with the sidecar's REDTIER_QUIET_TOKEN"));
             return;
         }
         Duration longest;

@@ -101,7 +101,9 @@ class MannersIT {
         } finally {
             System.setErr(err);
         }
-        assertThat(log.toString(StandardCharsets.UTF_8)).contains("listening on").doesNotContain("ERROR", "Exception");
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .contains("listening on")
+                .doesNotContain("ERROR", "Exception");
     }
 
     private static String ask(String request) throws Exception {

@@ -45,7 +45,10 @@ final class BackupHealth {
         Optional<RedisBackup> good = lastGood(all);
         String last = good.map(BackupHealth::describe).orElse("none");
         if (Boolean.TRUE.equals(spec.getSuspend())) {
-            return isUnknown(TYPE, SUSPENDED, "spec.backup.suspend is set, so no backups are scheduled; last successful backup: " + last);
+            return isUnknown(
+                    TYPE,
+                    SUSPENDED,
+                    "spec.backup.suspend is set, so no backups are scheduled; last successful backup: " + last);
         }
         Duration window = Durations.parse(spec.getWindow());
         // The last one whose time is over.

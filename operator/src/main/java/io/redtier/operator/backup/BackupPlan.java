@@ -93,7 +93,8 @@ final class BackupPlan {
         if (cluster.getSpec().getBackup() == null) {
             throw new Obstacle(
                     "DestinationMissing",
-                    "the backup has no destination; recreate the RedisBackup with " + "spec.destination, or set spec.backup.destination in the RedisCluster");
+                    "the backup has no destination; recreate the RedisBackup with "
+                            + "spec.destination, or set spec.backup.destination in the RedisCluster");
         }
         return cluster.getSpec().getBackup().getDestination();
     }
@@ -143,7 +144,8 @@ final class BackupPlan {
         if (!UseConsent.isGiven(object)) {
             throw new Obstacle(
                     kind + "NotAllowed",
-                    "destination: the " + kind + " " + name + " has no opt-in label for this use; a user who can edit it can add the label: "
+                    "destination: the " + kind + " " + name
+                            + " has no opt-in label for this use; a user who can edit it can add the label: "
                             + consent);
         }
     }

@@ -92,7 +92,8 @@ public final class BackupSchedule {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return failed(
                         "DefinitionMissing",
-                        "the RedisBackup CRD is not installed; install the CRDs of " + "this version (kubectl apply -f crds)");
+                        "the RedisBackup CRD is not installed; install the CRDs of "
+                                + "this version (kubectl apply -f crds)");
             }
             // Else the next look will tell.
             return ServerRefusal.is(e)

@@ -38,7 +38,10 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
         return new JobProgress(
                 stored ? BackupPhase.Verifying : BackupPhase.Running,
                 stored
-                        ? isFalse(VERIFIED, "Verifying", "all snapshots are stored; a test restore is counting their keys" + trouble)
+                        ? isFalse(
+                                VERIFIED,
+                                "Verifying",
+                                "all snapshots are stored; a test restore is counting their keys" + trouble)
                         : isFalse(VERIFIED, "Running", "snapshots are being stored" + trouble),
                 snapshots.map(SnapshotProgress::text));
     }
@@ -56,15 +59,15 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                         "TooLate",
                         "the backup did not finish within " + job.getSpec().getActiveDeadlineSeconds() / 60
                                 + " minutes and was aborted; increase spec.backup.window"
-                                + words.map(why -> ". Last error: " + why)
-                                        .orElse(""))
+                                + words.map(why -> ". Last error: " + why).orElse(""))
                 : isFalse(
                         VERIFIED,
                         "BackupFailed",
-                        words.orElseGet(() -> "the backup pods were deleted or reported no error; see: kubectl describe job "
-                                + job.getMetadata().getName() + " -n "
-                                + job.getMetadata().getNamespace()
-                                + ", and create another RedisBackup")));
+                        words.orElseGet(
+                                () -> "the backup pods were deleted or reported no error; see: kubectl describe job "
+                                        + job.getMetadata().getName() + " -n "
+                                        + job.getMetadata().getNamespace()
+                                        + ", and create another RedisBackup")));
     }
 
     /** The one that stores waits for the one that loads, which can't say that it was killed. */
@@ -78,6 +81,7 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                         "NotLoaded",
                         "the Redis that verifies the backup keeps exiting (" + end.getReason()
                                 + ", exit code " + end.getExitCode()
-                                + "); it has the memory limit of a Redis pod. If that is too " + "low, raise resources.limits.memory"));
+                                + "); it has the memory limit of a Redis pod. If that is too "
+                                + "low, raise resources.limits.memory"));
     }
 }

@@ -43,7 +43,9 @@ class ProgressQuery {
             byte[] answer = (byte[]) jedis.sendCommand(() -> "PROGRESS".getBytes(StandardCharsets.US_ASCII));
             return SnapshotProgress.parse(new String(answer, StandardCharsets.UTF_8));
         } catch (JedisException e) {
-            LOG.debugf("Cannot read the backup progress of pod %s: %s", pod.getMetadata().getName(), e.getMessage());
+            LOG.debugf(
+                    "Cannot read the backup progress of pod %s: %s",
+                    pod.getMetadata().getName(), e.getMessage());
             return Optional.empty();
         }
     }

@@ -81,7 +81,9 @@ public final class RestoreReconciler {
             return new Restored(Optional.empty(), null);
         }
         if (ClusterSpec.isPaused(cluster)) {
-            return new Restored(Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; remove it to resume the restore")), before);
+            return new Restored(
+                    Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; remove it to resume the restore")),
+                    before);
         }
         if (Restoration.isUnderWay(cluster)) {
             return withBlocker(restore(cluster, before, context), state);
@@ -91,7 +93,8 @@ public final class RestoreReconciler {
                     Optional.of(isFalse(
                             TYPE,
                             NOT_RESTORED,
-                            "an older operator version created this RedisCluster without restoring the backup; " + "delete the RedisCluster and its volumes, and create it again")),
+                            "an older operator version created this RedisCluster without restoring the backup; "
+                                    + "delete the RedisCluster and its volumes, and create it again")),
                     null);
         }
         remove(cluster, client);
@@ -162,7 +165,8 @@ public final class RestoreReconciler {
                         .filter(set -> set.getMetadata().getName().equals(ClusterNames.primary(cluster)))
                         .findFirst();
         if (redis.isEmpty()) {
-            return new Restored(Optional.of(isFalse(TYPE, "Waiting", "waiting for the Redis pods to be created")), before);
+            return new Restored(
+                    Optional.of(isFalse(TYPE, "Waiting", "waiting for the Redis pods to be created")), before);
         }
         Optional<String> rejected = deploy(cluster, redis.get(), source, client);
         if (rejected.isPresent()) {
@@ -198,8 +202,7 @@ public final class RestoreReconciler {
             return new Restored(
                     Optional.of(words.or(pods::obstacle)
                             .map(why -> isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically"))
-                            .orElseGet(
-                                    () -> isFalse(TYPE, "Reading", "inspecting the backup " + source.path()))),
+                            .orElseGet(() -> isFalse(TYPE, "Reading", "inspecting the backup " + source.path()))),
                     null);
         }
         Optional<StatusCondition> problem = problem(cluster, summary.get());
@@ -211,7 +214,8 @@ public final class RestoreReconciler {
         found.setShards(summary.get().shards());
         found.setKeys(summary.get().keys());
         found.setExceedsMemory(RestoreCapacity.exceedsMemory(cluster, summary.get()) ? Boolean.TRUE : null);
-        return new Restored(Optional.of(isFalse(TYPE, "Loading", "the pods are loading " + found.getKeys() + " keys")), found);
+        return new Restored(
+                Optional.of(isFalse(TYPE, "Loading", "the pods are loading " + found.getKeys() + " keys")), found);
     }
 
     private static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup) {
@@ -245,7 +249,8 @@ public final class RestoreReconciler {
             }
             if (backup.getStatus() == null || backup.getStatus().getPhase() != BackupPhase.Succeeded) {
                 throw new IllegalStateException("spec.restoreFrom.backup: the RedisBackup " + from.getBackup()
-                        + " has not succeeded, so there is nothing to restore; choose " + "another backup: kubectl get rbak -n "
+                        + " has not succeeded, so there is nothing to restore; choose "
+                        + "another backup: kubectl get rbak -n "
                         + namespace);
             }
             source = new Source(

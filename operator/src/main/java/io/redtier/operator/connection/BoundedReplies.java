@@ -56,8 +56,8 @@ final class BoundedReplies extends FilterInputStream {
     public int read(byte[] buffer, int offset, int length) throws IOException {
         int count = super.read(buffer, offset, length);
         if (level >= 0 && System.nanoTime() - begun > longest) {
-            throw new IOException(
-                    "the Redis reply took longer than " + Duration.ofNanos(longest).toSeconds() + " s");
+            throw new IOException("the Redis reply took longer than "
+                    + Duration.ofNanos(longest).toSeconds() + " s");
         }
         int at = offset;
         while (at < offset + count) {

@@ -44,7 +44,8 @@ public final class FencedConnection extends Connection {
     private static void require(Fence fence, Object node) {
         if (!fence.isPassable()) {
             throw new IllegalStateException(
-                    node + " was not contacted: this operator is not the leader (it does not hold the Lease) and" + " must not make changes");
+                    node + " was not contacted: this operator is not the leader (it does not hold the Lease) and"
+                            + " must not make changes");
         }
     }
 }

@@ -55,7 +55,9 @@ record Discovery(Servers servers) {
         if (info.isSentinel()) {
             throw new Obstacle(
                     WRONG_MODE,
-                    target.address() + " is a sentinel; set mode: Sentinel and sentinel: {primaryName: NAME}, or use the" + " address of Redis");
+                    target.address()
+                            + " is a sentinel; set mode: Sentinel and sentinel: {primaryName: NAME}, or use the"
+                            + " address of Redis");
         }
         if (info.isClusterNode()) {
             throw new Obstacle(WRONG_MODE, target.address() + " is a node of a Redis Cluster; set mode: Cluster");
@@ -123,8 +125,8 @@ record Discovery(Servers servers) {
         if (!info(target).isSentinel()) {
             throw new Obstacle(
                     WRONG_MODE,
-                    endpoint
-                            + " is a Redis server, not a sentinel; use the sentinels' addresses, usually port" + " 26379, or set mode: Standalone");
+                    endpoint + " is a Redis server, not a sentinel; use the sentinels' addresses, usually port"
+                            + " 26379, or set mode: Standalone");
         }
         try (Jedis jedis = servers.open(target)) {
             List<String> address = jedis.sentinelGetMasterAddrByName(name);

@@ -91,12 +91,14 @@ final class ExternalStatus {
                 isTrue(
                         ISOLATED,
                         "OwnUsers",
-                        "each workload authenticates as a dedicated user that can access only the keys of" + " its policies");
+                        "each workload authenticates as a dedicated user that can access only the keys of"
+                                + " its policies");
             case None ->
                 isFalse(
                         ISOLATED,
                         "NoPassword",
-                        "any client that reaches this Redis can read and change all keys; set a password on" + " the server, and set spec.auth.secretRef");
+                        "any client that reaches this Redis can read and change all keys; set a password on"
+                                + " the server, and set spec.auth.secretRef");
             case Shared ->
                 isFalse(
                         ISOLATED,
@@ -106,7 +108,8 @@ final class ExternalStatus {
                                 + ": each can read and change all keys of that user"
                                 + look.refusal()
                                         .map(words -> ", because it is not allowed to create users (" + words
-                                                + "). If the server supports ACLs, grant it acl|list," + " acl|setuser and acl|deluser")
+                                                + "). If the server supports ACLs, grant it acl|list,"
+                                                + " acl|setuser and acl|deluser")
                                         .orElse(""));
         };
     }
@@ -118,6 +121,7 @@ final class ExternalStatus {
                         KEEPS_KEYS,
                         "MayEvict",
                         "maxmemory-policy is " + evictionPolicy
-                                + ": suitable for caches, but locks, queues and write-behind are rejected. Set" + " it to noeviction to use them");
+                                + ": suitable for caches, but locks, queues and write-behind are rejected. Set"
+                                + " it to noeviction to use them");
     }
 }

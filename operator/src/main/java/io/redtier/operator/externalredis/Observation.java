@@ -90,11 +90,11 @@ public class Observation {
     private static Optional<Obstacle> obstacle(Optional<WorkloadLogins> logins, Optional<String> refusal) {
         return logins.filter(WorkloadLogins.Own::equals)
                 .flatMap(any -> refusal)
-                .map(
-                        words -> new Obstacle(
-                                "UsersRefused",
-                                "the operator's Redis user is not allowed to create users for workloads (" + words
-                                        + "); grant it acl|list, acl|setuser and acl|deluser, or set auth:" + " {ownUsers: Never}"));
+                .map(words -> new Obstacle(
+                        "UsersRefused",
+                        "the operator's Redis user is not allowed to create users for workloads (" + words
+                                + "); grant it acl|list, acl|setuser and acl|deluser, or set auth:"
+                                + " {ownUsers: Never}"));
     }
 
     private static boolean mayMakeUsers(ExternalRedis external, ExternalAccess access) {

@@ -56,17 +56,22 @@ final class Refusals {
                     "TlsFailed",
                     target.address() + " aborted the TLS handshake: "
                             + root(failure).getMessage()
-                            + "; if it requires a client certificate (mTLS), add tls.crt and tls.key to the" + " Secret of spec.tls.secretRef");
+                            + "; if it requires a client certificate (mTLS), add tls.crt and tls.key to the"
+                            + " Secret of spec.tls.secretRef");
         }
         if (causes(failure).anyMatch(ConnectException.class::isInstance)) {
             return new Obstacle(
                     "Unreachable",
-                    target.address() + " refuses connections: no server is listening there; correct the host and port, or start" + " the server");
+                    target.address()
+                            + " refuses connections: no server is listening there; correct the host and port, or start"
+                            + " the server");
         }
         if (isTimeoutOfConnecting(failure)) {
             return new Obstacle(
                     "Unreachable",
-                    target.address() + " does not respond; correct the address, or allow the operator's pods through its" + " firewall or security group");
+                    target.address()
+                            + " does not respond; correct the address, or allow the operator's pods through its"
+                            + " firewall or security group");
         }
         return new Obstacle(
                 "Unreachable",
@@ -100,7 +105,8 @@ final class Refusals {
             throw new Obstacle(
                     "AddressNotAllowed",
                     address + " resolves to " + ip.getHostAddress()
-                            + ", which is not an allowed Redis address; use the address of a server that pods" + " can reach");
+                            + ", which is not an allowed Redis address; use the address of a server that pods"
+                            + " can reach");
         }
     }
 

@@ -74,8 +74,8 @@ public class Servers {
         } catch (UnknownHostException e) {
             throw new Obstacle(
                     "Unreachable",
-                    address
-                            + ": the cluster's DNS cannot resolve this name; use an IP address or a name that" + " pods can resolve");
+                    address + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
+                            + " pods can resolve");
         }
     }
 
@@ -91,7 +91,9 @@ public class Servers {
         if (!encrypted && speaks(target, Transport.tls("", ExternalAddresses.host(target.address()), ""))) {
             return new Obstacle(
                     "TlsNeeded",
-                    target.address() + " requires TLS; set tls: {}, or for a custom CA tls: {secretRef: {name: SECRET}} with" + " its ca.crt");
+                    target.address()
+                            + " requires TLS; set tls: {}, or for a custom CA tls: {secretRef: {name: SECRET}} with"
+                            + " its ca.crt");
         }
         return Refusals.ofConnection(target, failure);
     }

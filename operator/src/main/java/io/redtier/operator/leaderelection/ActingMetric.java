@@ -12,7 +12,8 @@ public class ActingMetric {
 
     void register(@Observes StartupEvent event, MeterRegistry registry, Leadership leadership) {
         Gauge.builder("redtier.operator.acting", () -> leadership.isActing() ? 1 : 0)
-                .description("1 while this operator is the leader and reconciles RedisClusters and policies, 0 while it" + " is on standby")
+                .description("1 while this operator is the leader and reconciles RedisClusters and policies, 0 while it"
+                        + " is on standby")
                 .register(registry);
     }
 }

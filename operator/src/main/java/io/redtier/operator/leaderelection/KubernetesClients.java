@@ -76,7 +76,8 @@ public class KubernetesClients {
             if (!fence.isOpen()) {
                 throw new KubernetesClientException(
                         request.method() + " " + request.uri().getPath()
-                                + " was not sent: this operator is not the leader (it does not hold the Lease)" + " and must not make changes");
+                                + " was not sent: this operator is not the leader (it does not hold the Lease)"
+                                + " and must not make changes");
             }
             fence.limit().ifPresent(limit -> builder.uri(limited(request.uri(), limit.toSeconds())));
         }

@@ -57,7 +57,8 @@ final class LeaderElection implements AutoCloseable {
     LeaderElection(KubernetesClient client, String namespace, String holder, Duration duration) {
         if (duration.compareTo(SHORTEST) < 0) {
             throw new IllegalArgumentException("redtier.lease.duration is " + duration.toMillis()
-                    + " ms, which is too short to renew the Lease; set REDTIER_LEASE_DURATION to 15s, or to at" + " least 5s");
+                    + " ms, which is too short to renew the Lease; set REDTIER_LEASE_DURATION to 15s, or to at"
+                    + " least 5s");
         }
         this.client = client;
         this.namespace = namespace;
@@ -224,7 +225,9 @@ final class LeaderElection implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                LOG.warnf("Cannot release Lease %s, so other operators must wait until it expires: %s", place, e.getMessage());
+                LOG.warnf(
+                        "Cannot release Lease %s, so other operators must wait until it expires: %s",
+                        place, e.getMessage());
             }
         }
     }

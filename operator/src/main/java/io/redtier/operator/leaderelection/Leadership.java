@@ -108,8 +108,13 @@ public class Leadership {
         } catch (RuntimeException e) {
             ServerRefusal.missingRight(e)
                     .ifPresentOrElse(
-                            right -> LOG.errorf("This operator cannot do its work and gives up leadership so that another can" + " try: %s", right),
-                            () -> LOG.error("This operator cannot do its work and gives up leadership so that another can try", e));
+                            right -> LOG.errorf(
+                                    "This operator cannot do its work and gives up leadership so that another can"
+                                            + " try: %s",
+                                    right),
+                            () -> LOG.error(
+                                    "This operator cannot do its work and gives up leadership so that another can try",
+                                    e));
             stop();
             prepared = false;
             election.resign();
@@ -119,7 +124,8 @@ public class Leadership {
     private void stepDown() {
         leaderTerm = null;
         stop();
-        LOG.warn("This operator lost leadership and is now on standby: it could not renew the Lease in time, or" + " another operator holds it");
+        LOG.warn("This operator lost leadership and is now on standby: it could not renew the Lease in time, or"
+                + " another operator holds it");
     }
 
     private void stop() {

@@ -116,10 +116,7 @@ public class OrphanedUsers {
         try {
             publisher.trimBinding(workload);
         } catch (RuntimeException e) {
-            LOG.warnf(
-                    e,
-                    "Cannot update the binding Secret of %s; will retry",
-                    PublishedNames.text(workload));
+            LOG.warnf(e, "Cannot update the binding Secret of %s; will retry", PublishedNames.text(workload));
         }
     }
 

@@ -63,7 +63,8 @@ public final class ClientAccess {
                 .findFirst()
                 .map(step -> new BlockingError(
                         NO_ENDPOINT,
-                        "Service " + ClusterNames.primary(cluster) + " does not route to the primary yet; pending step: "
+                        "Service " + ClusterNames.primary(cluster)
+                                + " does not route to the primary yet; pending step: "
                                 + step.describe()
                                 + ". If this persists, see: kubectl describe rdc "
                                 + cluster.getMetadata().getName() + " -n "

@@ -311,7 +311,8 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     @Override
     public void reportUnobserved(RedisCluster cluster, Context<RedisCluster> context) {
         if (!hasObserved.getOrDefault(cluster.getMetadata().getUid(), false)) {
-            report.reportOutdated(cluster, "a new operator leader was elected and has not reconciled this RedisCluster yet", context);
+            report.reportOutdated(
+                    cluster, "a new operator leader was elected and has not reconciled this RedisCluster yet", context);
         }
     }
 
@@ -321,7 +322,8 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             RedisCluster cluster, Context<RedisCluster> context, Exception e) {
         return context.getRetryInfo()
                 .filter(retry -> retry.getAttemptCount() >= 2)
-                .flatMap(retry -> report.outdated(cluster, "reconciliation failed and will be retried: " + e.getMessage()))
+                .flatMap(retry ->
+                        report.outdated(cluster, "reconciliation failed and will be retried: " + e.getMessage()))
                 .map(ErrorStatusUpdateControl::patchStatus)
                 .orElseGet(ErrorStatusUpdateControl::defaultErrorProcessing);
     }

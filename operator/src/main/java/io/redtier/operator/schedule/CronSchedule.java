@@ -61,11 +61,13 @@ public final class CronSchedule {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     field + ": " + e.getMessage()
-                            + "; use minute, hour, day of the month, month and day of the week, such as 0 3 *" + " * *, or a macro such as @daily",
+                            + "; use minute, hour, day of the month, month and day of the week, such as 0 3 *"
+                            + " * *, or a macro such as @daily",
                     e);
         }
         if (schedule.next(now).isEmpty()) {
-            throw new IllegalArgumentException(field + ": " + cron + " never matches a date; correct the day or the month");
+            throw new IllegalArgumentException(
+                    field + ": " + cron + " never matches a date; correct the day or the month");
         }
         return schedule;
     }

@@ -36,8 +36,9 @@ public final class ServerRefusal {
     public static String advice(KubernetesClientException failure) {
         String words = words(failure);
         return lacksRight(failure)
-                ? words
-                        + " (add this permission to the ClusterRole redtier-operator, or to the Role" + " redtier-operator-resources in a namespace listed in the chart; helm upgrade with" + " the operator's chart restores both)"
+                ? words + " (add this permission to the ClusterRole redtier-operator, or to the Role"
+                        + " redtier-operator-resources in a namespace listed in the chart; helm upgrade with"
+                        + " the operator's chart restores both)"
                 : words;
     }
 

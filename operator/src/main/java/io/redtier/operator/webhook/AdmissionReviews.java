@@ -97,6 +97,7 @@ public class AdmissionReviews {
                 .put(
                         "message",
                         why + ". The pod's label " + Injection.LABEL + ": " + Injection.REQUIRED
-                                + " prevents it from starting without the sidecar; set the label to \"true\"" + " to allow that");
+                                + " prevents it from starting without the sidecar; set the label to \"true\""
+                                + " to allow that");
     }
 }

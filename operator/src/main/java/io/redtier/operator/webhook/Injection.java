@@ -107,7 +107,9 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
             return Optional.of(unknown(mode));
         }
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
-                ? Optional.of("a pod with hostNetwork shares its ports with its Kubernetes node, so nothing is injected;" + " remove hostNetwork from the pod template, or use the library")
+                ? Optional.of(
+                        "a pod with hostNetwork shares its ports with its Kubernetes node, so nothing is injected;"
+                                + " remove hostNetwork from the pod template, or use the library")
                 : Optional.ofNullable(PortRedirection.of(pod).problem());
     }
 

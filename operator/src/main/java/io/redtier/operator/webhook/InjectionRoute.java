@@ -36,7 +36,8 @@ public class InjectionRoute {
         TrustedProxies.of(settings)
                 .mistakes()
                 .forEach(mistake -> LOG.warnf(
-                        "REDTIER_INJECTION_TRUSTED_PROXIES (chart value injection.trustedProxies): %s." + " Sidecars ignore this entry.",
+                        "REDTIER_INJECTION_TRUSTED_PROXIES (chart value injection.trustedProxies): %s."
+                                + " Sidecars ignore this entry.",
                         mistake));
         addTo(router);
     }

@@ -41,7 +41,8 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
         }
         String names = named.stream().map(found -> found.port().getName()).collect(Collectors.joining(", "));
         if (named.isEmpty()) {
-            return none("no container has a named port; name the port that Services target, for example ports: [{name:" + " http, containerPort: 8080}], and set their targetPort to that name");
+            return none("no container has a named port; name the port that Services target, for example ports: [{name:"
+                    + " http, containerPort: 8080}], and set their targetPort to that name");
         }
         if (wanted == null && named.size() == 1) {
             return named.get(0);
@@ -54,7 +55,8 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
                         wanted == null
                                 ? "the pod has several named ports (" + names + "); set the annotation " + PORT
                                         + " to the port that the sidecar should take over"
-                                : "annotation " + PORT + " names port \"" + wanted + "\", but the pod's named ports are " + names));
+                                : "annotation " + PORT + " names port \"" + wanted
+                                        + "\", but the pod's named ports are " + names));
     }
 
     private static PortRedirection none(String problem) {

@@ -30,7 +30,8 @@ record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<
         proxies.mistakes().forEach(mistake -> mistakes.add("annotation " + TRUSTED_PROXIES + ": " + mistake));
         String protocol = annotations.get(APP_PROTOCOL);
         if (protocol != null && !PROTOCOLS.contains(protocol)) {
-            mistakes.add("annotation " + APP_PROTOCOL + ": \"" + protocol + "\" is not a supported protocol; use Http1 or H2c");
+            mistakes.add("annotation " + APP_PROTOCOL + ": \"" + protocol
+                    + "\" is not a supported protocol; use Http1 or H2c");
             protocol = null;
         }
         return new SidecarAnnotations(said == null ? null : proxies.networks(), protocol, List.copyOf(mistakes));

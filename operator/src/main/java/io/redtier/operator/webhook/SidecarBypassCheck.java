@@ -61,7 +61,9 @@ public record SidecarBypassCheck(String reason, String message) {
                 : Optional.of(new SidecarBypassCheck(
                         NOT_INJECTED,
                         PublishedNames.text(workload) + ": " + missed + " of " + pods.size()
-                                + " pods have no sidecar because no webhook responded (check chart values" + " injection.enabled and injection.port); kubectl rollout restart -n " + workload.namespace()
+                                + " pods have no sidecar because no webhook responded (check chart values"
+                                + " injection.enabled and injection.port); kubectl rollout restart -n "
+                                + workload.namespace()
                                 + " " + workload.kind().toLowerCase(Locale.ROOT) + "/" + workload.name()));
     }
 

@@ -114,7 +114,8 @@ public class WebhookServer {
             }
             problem = "";
         } catch (IOException | RuntimeException e) {
-            String message = "the admission webhook cannot serve with the certificate " + settings.certificate() + ": " + e;
+            String message =
+                    "the admission webhook cannot serve with the certificate " + settings.certificate() + ": " + e;
             if (!message.equals(problem)) {
                 LOG.errorf(
                         "%s. Will retry%s",

@@ -25,14 +25,16 @@ class ExternalAccessTest {
         assertThat(access.problems())
                 .singleElement()
                 .asString()
-                .isEqualTo("spec.auth.secretRef: the Secret login lacks the opt-in label; to allow its use, run:" + " kubectl label secret login -n shop redtier.io/use=allowed");
+                .isEqualTo("spec.auth.secretRef: the Secret login lacks the opt-in label; to allow its use, run:"
+                        + " kubectl label secret login -n shop redtier.io/use=allowed");
     }
 
     @Test
     void saysWhichEntriesThereAre() {
         assertThat(access(AUTH, secret("redtier.io/use: allowed", "redis-password: c2VjcmV0"))
                         .problems())
-                .containsExactly("spec.auth.secretRef.passwordKey: the Secret login has no key password; use one of its" + " keys: redis-password");
+                .containsExactly("spec.auth.secretRef.passwordKey: the Secret login has no key password; use one of its"
+                        + " keys: redis-password");
         assertThat(access(
                                 "auth: {secretRef: {name: login, passwordKey: redis-password}}",
                                 secret("redtier.io/use: allowed", "redis-password: c2VjcmV0"))

@@ -79,7 +79,8 @@ class PolicyRejectionMockTest {
         objects.cachePolicy("prefix", "b-younger", REDIS, "prefix:x:", "caches: {prices: {ttl: 1h}}");
 
         assertThat(world.condition("prefix", "b-younger", "Accepted", "Conflicted"))
-                .contains("\"prefix:x:\" overlaps \"prefix:\" of CachePolicy prefix/a-older, which is already" + " using it");
+                .contains("\"prefix:x:\" overlaps \"prefix:\" of CachePolicy prefix/a-older, which is already"
+                        + " using it");
         world.event("prefix", "b-younger", "PolicyConflict", "a-older");
 
         world.client()

@@ -51,7 +51,9 @@ class MaintenanceIT {
             shop.awaitCondition("ConfigurationApplied", "False", "MaintenancePending");
             assertThat(shop.condition("MaintenancePending").orElseThrow().getMessage())
                     .contains(
-                            "image redis:7.0.15 instead of redis:7.0", "the maintenance window opens at ", "redtier.io/maintain=");
+                            "image redis:7.0.15 instead of redis:7.0",
+                            "the maintenance window opens at ",
+                            "redtier.io/maintain=");
             assertThat(shop.status().getPlan()).extracting(PlannedStep::getStep).contains("Restart the pods of shop");
             assertThat(shop.status().getPhase()).isEqualTo(Phase.Ready);
             await("a directive that needs no restart is set")

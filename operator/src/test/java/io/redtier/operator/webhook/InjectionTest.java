@@ -164,7 +164,8 @@ class InjectionTest {
                                 .contains(
                                         "annotation redtier.io/trusted-proxies: \"10.0.0.0/33\" is no network; write"),
                         second -> assertThat(second)
-                                .contains("annotation redtier.io/app-protocol: \"http2\" is not a supported protocol; use Http1"));
+                                .contains(
+                                        "annotation redtier.io/app-protocol: \"http2\" is not a supported protocol; use Http1"));
         assertThat(environment(injection.pod().getSpec().getInitContainers().get(0)))
                 .containsEntry("REDTIER_TRUSTED_PROXIES", "10.0.0.0/8")
                 .doesNotContainKey("REDTIER_APP_PROTOCOL");

@@ -41,8 +41,10 @@ class SidecarBypassCheckTest {
                                 "{port: 80, targetPort: 8080}, {port: 8080}, {port: 81, targetPort: http}")))
                 .extracting(SidecarBypassCheck::message)
                 .containsExactly(
-                        "Service shop/front, port 80: its targetPort 8080 is the app's own port number, so" + " traffic bypasses the sidecar; set targetPort: http",
-                        "Service shop/front, port 8080: its targetPort 8080 is the app's own port number, so" + " traffic bypasses the sidecar; set targetPort: http");
+                        "Service shop/front, port 80: its targetPort 8080 is the app's own port number, so"
+                                + " traffic bypasses the sidecar; set targetPort: http",
+                        "Service shop/front, port 8080: its targetPort 8080 is the app's own port number, so"
+                                + " traffic bypasses the sidecar; set targetPort: http");
     }
 
     @Test

@@ -106,7 +106,8 @@ record CacheResponder(
                             "Cache unavailable",
                             503,
                             "the cache \"" + cacheRule.name()
-                                    + "\" is unreachable, and its policy is configured to fail requests in" + " that case"));
+                                    + "\" is unreachable, and its policy is configured to fail requests in"
+                                    + " that case"));
             return;
         }
         bypass(request, cacheRule, "bypass; detail=redis-unavailable");

@@ -58,8 +58,8 @@ public enum LogFormat {
             for (Handler handler : Logger.getLogger("").getHandlers()) {
                 handler.setFormatter(new JsonLogFormatter());
             }
-            Thread.setDefaultUncaughtExceptionHandler((thread, e) ->
-                    LoggerFactory.getLogger(LogFormat.class).error("uncaught exception in thread {}", thread.getName(), e));
+            Thread.setDefaultUncaughtExceptionHandler((thread, e) -> LoggerFactory.getLogger(LogFormat.class)
+                    .error("uncaught exception in thread {}", thread.getName(), e));
         }
     }
 

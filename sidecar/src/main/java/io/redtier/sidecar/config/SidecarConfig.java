@@ -78,7 +78,8 @@ public record SidecarConfig(
                 && config.listenPort() == config.appPort()
                 && (config.listenHost().equals("0.0.0.0") || config.listenHost().equals(config.appHost()))) {
             problems.add("REDTIER_APP_PORT is " + config.appPort()
-                    + ", the port that the sidecar itself listens on; configure the app to listen on another" + " port");
+                    + ", the port that the sidecar itself listens on; configure the app to listen on another"
+                    + " port");
         }
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(problems);

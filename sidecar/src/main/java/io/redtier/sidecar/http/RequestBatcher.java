@@ -78,7 +78,10 @@ public final class RequestBatcher<Q, A> {
             workers.executeBlocking(() -> work.apply(batch), false).onComplete(end -> {
                 inFlight--;
                 if (end.failed()) {
-                    LOG.error("{} requests bypass rate limits and the cache because of an internal failure", batch.size(), end.cause());
+                    LOG.error(
+                            "{} requests bypass rate limits and the cache because of an internal failure",
+                            batch.size(),
+                            end.cause());
                 }
                 List<A> results = end.failed() ? Collections.nCopies(batch.size(), null) : end.result();
                 for (int i = 0; i < results.size(); i++) {

@@ -108,7 +108,8 @@ public final class Requests {
         }
         if (DOUBTFUL_DOTS.matcher(raw).find()) {
             throw new IllegalArgumentException(
-                    "a dot segment must not have parameters or an adjacent encoded slash; remove the ';'," + " and use '/' instead of '%2F'");
+                    "a dot segment must not have parameters or an adjacent encoded slash; remove the ';',"
+                            + " and use '/' instead of '%2F'");
         }
         // Whoever reads the whole path later must be able to.
         path(raw);

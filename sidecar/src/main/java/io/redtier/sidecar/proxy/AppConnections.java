@@ -73,7 +73,9 @@ final class AppConnections {
     private void distrust(String target) {
         if (areTrusted()) {
             LOG.warn(
-                    "the app sent more data than its response headers declared for {}, so each request gets" + " a dedicated connection for {} minutes; make Content-Length count bytes, not" + " characters, and send no body with 204 or 304 or in response to HEAD",
+                    "the app sent more data than its response headers declared for {}, so each request gets"
+                            + " a dedicated connection for {} minutes; make Content-Length count bytes, not"
+                            + " characters, and send no body with 204 or 304 or in response to HEAD",
                     target == null ? "no request" : target.split("\\?", 2)[0],
                     DISTRUST.toMinutes());
         }

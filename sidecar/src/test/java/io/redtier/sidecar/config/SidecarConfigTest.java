@@ -45,10 +45,9 @@ class SidecarConfigTest {
                 .satisfiesExactly(
                         problem -> assertThat(problem)
                                 .isEqualTo("REDTIER_LISTEN_PORT is \"http\"; use a port from 0 to 65535"),
-                        problem ->
-                                assertThat(problem).isEqualTo("REDTIER_APP_PORT is not set; use a port from 1 to 65535"),
-                        problem ->
-                                assertThat(problem).isEqualTo("REDTIER_APP_PROTOCOL is \"http2\"; use Http1 or H2c"),
+                        problem -> assertThat(problem)
+                                .isEqualTo("REDTIER_APP_PORT is not set; use a port from 1 to 65535"),
+                        problem -> assertThat(problem).isEqualTo("REDTIER_APP_PROTOCOL is \"http2\"; use Http1 or H2c"),
                         problem -> assertThat(problem)
                                 .startsWith("REDTIER_TRUSTED_PROXIES: \"10.0.0.0/33\" is not a valid CIDR block"),
                         problem -> assertThat(problem).startsWith("REDTIER_DRAIN: "));

@@ -147,7 +147,9 @@ class ResponseStreamingIT {
         } finally {
             System.setErr(err);
         }
-        assertThat(log.toString(StandardCharsets.UTF_8)).contains("listening on").doesNotContain("Exception");
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .contains("listening on")
+                .doesNotContain("Exception");
     }
 
     @Test

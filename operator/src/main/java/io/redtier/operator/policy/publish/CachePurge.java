@@ -83,7 +83,8 @@ public class CachePurge {
                     last,
                     "UnknownCache",
                     "the annotation " + EmptyRequest.ANNOTATION
-                            + " names no cache of this policy. Set it to a timestamp to purge all caches, or" + " purge one with: "
+                            + " names no cache of this policy. Set it to a timestamp to purge all caches, or"
+                            + " purge one with: "
                             + EmptyRequest.ANNOTATION + "=" + first + "/$(date +%s)");
         }
         caches.keySet().retainAll(named.get());

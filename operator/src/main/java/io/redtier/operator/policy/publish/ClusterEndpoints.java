@@ -105,7 +105,8 @@ public final class ClusterEndpoints {
                                 connection.id(),
                                 "the password Secret " + connection.id().namespace() + "/" + connection.passwordSecret()
                                         + " has no key " + connection.passwordKey()
-                                        + " or lacks the opt-in label; create it, or correct spec.auth of the" + " RedisCluster, whose conditions have details");
+                                        + " or lacks the opt-in label; create it, or correct spec.auth of the"
+                                        + " RedisCluster, whose conditions have details");
                 return;
             }
         }

@@ -143,10 +143,11 @@ public final class RedisDocumentSync {
         endpoints.forEach((cluster, endpoint) -> {
             Verified last = verified.get(cluster);
             if (!problems.containsKey(cluster) && (last == null || !last.json().equals(json))) {
-                boolean written = attempt(cluster, endpoint.host(), "did not accept the policy document", problems, () -> {
-                    write.accept(endpoint);
-                    verified.put(cluster, new Verified(endpoint.host(), json, clock.instant()));
-                });
+                boolean written =
+                        attempt(cluster, endpoint.host(), "did not accept the policy document", problems, () -> {
+                            write.accept(endpoint);
+                            verified.put(cluster, new Verified(endpoint.host(), json, clock.instant()));
+                        });
                 if (!written) {
                     verified.remove(cluster);
                 }

@@ -32,7 +32,8 @@ public record ClusterId(String namespace, String name) implements Comparable<Clu
     public static ClusterId parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
-            throw new IllegalArgumentException('"' + text + "\" is not a valid RedisCluster reference; use <namespace>/<name>");
+            throw new IllegalArgumentException(
+                    '"' + text + "\" is not a valid RedisCluster reference; use <namespace>/<name>");
         }
         return new ClusterId(text.substring(0, slash), text.substring(slash + 1));
     }

@@ -22,8 +22,9 @@ final class KeyPrefixes {
     /** What is wrong with a prefix for itself. */
     static Optional<String> check(String prefix) {
         if (!ALLOWED.matcher(prefix).matches()) {
-            return Optional.of('"' + prefix
-                    + "\" is empty or contains whitespace or one of { } * ? [ ] \\; use a prefix such as" + " \"catalog:\"");
+            return Optional.of(
+                    '"' + prefix + "\" is empty or contains whitespace or one of { } * ? [ ] \\; use a prefix such as"
+                            + " \"catalog:\"");
         }
         return RESERVED.stream()
                 .filter(reserved -> overlap(prefix, reserved))

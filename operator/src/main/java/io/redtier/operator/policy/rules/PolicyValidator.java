@@ -71,7 +71,8 @@ final class PolicyValidator {
                 Reason.NOT_ALLOWED,
                 use.field() + ": no " + use.cluster().described() + " allows policies from namespace "
                         + policy.id().namespace()
-                        + "; ask its owner to allow the namespace in spec.access.allowedNamespaces, or" + " reference one in this namespace");
+                        + "; ask its owner to allow the namespace in spec.access.allowedNamespaces, or"
+                        + " reference one in this namespace");
     }
 
     private static Optional<Acceptance> unsafe(ClusterUse use, WorkloadInputs inputs) {
@@ -99,7 +100,8 @@ final class PolicyValidator {
                         Reason.UNSAFE_EVICTION,
                         use.field() + ": " + use.cluster().described() + " has memory policy "
                                 + cluster.evictionPolicy() + " and may evict " + what
-                                + "; set the policy to noeviction, or point the clusterRef of " + entry + " to a Redis with noeviction"));
+                                + "; set the policy to noeviction, or point the clusterRef of " + entry
+                                + " to a Redis with noeviction"));
     }
 
     private static Optional<Acceptance> forgets(ClusterUse use, ClusterFacts cluster, String what, String entry) {
@@ -112,12 +114,12 @@ final class PolicyValidator {
         }
         return cluster.appendOnly()
                 ? Optional.empty()
-                : Optional.of(
-                        Acceptance.rejected(
-                                Reason.UNSAFE_EVICTION,
-                                use.field() + ": " + use.cluster().described() + " loses " + what
-                                        + " when its pods restart; point the clusterRef of " + entry
-                                        + " to a RedisCluster with persistence.mode AppendOnly and" + " memory.policy noeviction"));
+                : Optional.of(Acceptance.rejected(
+                        Reason.UNSAFE_EVICTION,
+                        use.field() + ": " + use.cluster().described() + " loses " + what
+                                + " when its pods restart; point the clusterRef of " + entry
+                                + " to a RedisCluster with persistence.mode AppendOnly and"
+                                + " memory.policy noeviction"));
     }
 
     private static Optional<Acceptance> tooFewReplicas(Policy policy, WorkloadInputs inputs) {
@@ -129,7 +131,8 @@ final class PolicyValidator {
                         Reason.INVALID,
                         "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
                                 + " is not supported on " + cluster.id().described()
-                                + ", which is in Cluster mode; set it to 0, or use a RedisCluster in Sentinel" + " mode"));
+                                + ", which is in Cluster mode; set it to 0, or use a RedisCluster in Sentinel"
+                                + " mode"));
             }
             if (lock.minReplicasAcked() > cluster.replicas()) {
                 return Optional.of(Acceptance.rejected(

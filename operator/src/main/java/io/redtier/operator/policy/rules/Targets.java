@@ -51,7 +51,8 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
             }
         }
         if (refs.isEmpty()) {
-            errors.add("spec.targetRefs: is empty; add at least one workload such as {group: apps, kind: Deployment," + " name: catalog}");
+            errors.add("spec.targetRefs: is empty; add at least one workload such as {group: apps, kind: Deployment,"
+                    + " name: catalog}");
         }
         return new Targets(List.copyOf(found), selectors);
     }
@@ -62,7 +63,8 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
         boolean watched = group.equals(APPS) && WATCHED.contains(target.kind());
         if (!watched && (group.equals(APPS) || !ref.path("selector").isObject())) {
             problems.add(field + ": " + group + "/" + target.kind()
-                    + " is not a supported target; use group apps with kind Deployment, StatefulSet or" + " DaemonSet, or the group of another kind with a selector for its pods");
+                    + " is not a supported target; use group apps with kind Deployment, StatefulSet or"
+                    + " DaemonSet, or the group of another kind with a selector for its pods");
         }
         if (target.name().length() > PublishedNames.longestWorkloadName(target)) {
             problems.add(field + ".name: " + target.name().length()
@@ -116,7 +118,8 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
             switch (String.valueOf(expression.getOperator())) {
                 case "In", "NotIn" -> {
                     if (values.isEmpty()) {
-                        problems.add(field + ".values: is empty; add at least one value, or use operator Exists or DoesNotExist");
+                        problems.add(field
+                                + ".values: is empty; add at least one value, or use operator Exists or DoesNotExist");
                     }
                 }
                 case "Exists", "DoesNotExist" -> {
@@ -134,14 +137,17 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
 
         private static void checkKey(String field, String key, List<String> problems) {
             if (key == null || !KEY.matcher(key).matches()) {
-                problems.add(
-                        field + ": " + quoted(key) + " is not a valid label key; use at most 63 letters, digits, '-', '_' and '.' with a" + " letter or digit at both ends, such as app or app.kubernetes.io/name");
+                problems.add(field + ": " + quoted(key)
+                        + " is not a valid label key; use at most 63 letters, digits, '-', '_' and '.' with a"
+                        + " letter or digit at both ends, such as app or app.kubernetes.io/name");
             }
         }
 
         private static void checkValue(String field, String value, List<String> problems) {
             if (value == null || !VALUE.matcher(value).matches()) {
-                problems.add(field + ": " + quoted(value) + " is not a valid label value; use at most 63 letters, digits, '-', '_' and '.' with a letter" + " or digit at both ends");
+                problems.add(field + ": " + quoted(value)
+                        + " is not a valid label value; use at most 63 letters, digits, '-', '_' and '.' with a letter"
+                        + " or digit at both ends");
             }
         }
 

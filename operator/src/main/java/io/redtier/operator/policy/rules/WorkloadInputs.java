@@ -66,16 +66,17 @@ public record WorkloadInputs(
         LabelSelector selector = policy.selectors().get(workload);
         if (selector != null) {
             return podless.contains(policy.id())
-                    ? Optional.of(
-                            "no pod in namespace " + workload.namespace() + " is known to have the labels of "
-                                    + PublishedNames.text(workload)
-                                    + "; start the workload, or correct the selector: the policy takes effect" + " automatically once a pod matches")
+                    ? Optional.of("no pod in namespace " + workload.namespace() + " is known to have the labels of "
+                            + PublishedNames.text(workload)
+                            + "; start the workload, or correct the selector: the policy takes effect"
+                            + " automatically once a pod matches")
                     : Optional.empty();
         }
         return workloadExists
                 ? Optional.empty()
                 : Optional.of(PublishedNames.text(workload)
-                        + " does not exist; create it, or reference an existing workload: the policy takes" + " effect automatically when it appears");
+                        + " does not exist; create it, or reference an existing workload: the policy takes"
+                        + " effect automatically when it appears");
     }
 
     /** What {@code policy} contributed to the document in force. */

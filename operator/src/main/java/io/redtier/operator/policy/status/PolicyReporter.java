@@ -125,7 +125,9 @@ public class PolicyReporter {
     /** Evicting does not help. */
     public void notInjectedAgain(Workload workload) {
         String message = "a pod of " + PublishedNames.text(workload)
-                + " that replaced an evicted pod has no sidecar either, so evictions pause for an hour; check" + " for another webhook that removes the sidecar, or a firewall that blocks the chart's" + " injection.port";
+                + " that replaced an evicted pod has no sidecar either, so evictions pause for an hour; check"
+                + " for another webhook that removes the sidecar, or a firewall that blocks the chart's"
+                + " injection.port";
         LOG.warn(message);
         watch.policiesOf(workload).forEach(policy -> {
             HasMetadata object = watch.object(policy.id());
@@ -156,7 +158,8 @@ public class PolicyReporter {
                 events.warning(
                         object,
                         "FormerRedisLeft",
-                        message + ". Jobs and changes pending there are processed once a policy with the same" + " keyPrefix references that Redis again");
+                        message + ". Jobs and changes pending there are processed once a policy with the same"
+                                + " keyPrefix references that Redis again");
             }
         });
     }
@@ -174,7 +177,8 @@ public class PolicyReporter {
         events.normal(
                 policy,
                 "CachesEmptied",
-                "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + EmptyRequest.ANNOTATION + "=" + emptied.getRequest());
+                "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + EmptyRequest.ANNOTATION
+                        + "=" + emptied.getRequest());
     }
 
     /** All live instances run what an accepted policy says. */
@@ -198,7 +202,8 @@ public class PolicyReporter {
                 "WorkloadPolicyRemoved",
                 last
                         ? "removed the last policy of " + PublishedNames.text(workload)
-                                + ": its ConfigMap is deleted, its Secret is deleted with its last Redis user," + " and instances are notified that no policy is in effect"
+                                + ": its ConfigMap is deleted, its Secret is deleted with its last Redis user,"
+                                + " and instances are notified that no policy is in effect"
                         : "removed the policy from the policy document of " + PublishedNames.text(workload));
     }
 

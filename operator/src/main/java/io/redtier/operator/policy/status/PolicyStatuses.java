@@ -141,7 +141,9 @@ public final class PolicyStatuses {
                 .collect(Collectors.joining("; "));
         if (!refusals.isEmpty()) {
             return StatusCondition.isFalse(
-                    ENFORCED, PUBLISH_REFUSED, refusals + ". Fix the cause of the rejection; the operator retries automatically");
+                    ENFORCED,
+                    PUBLISH_REFUSED,
+                    refusals + ". Fix the cause of the rejection; the operator retries automatically");
         }
         Map<ClusterId, String> problems = new TreeMap<>(notReady);
         decisions.keySet().forEach(result -> problems.putAll(result.problems()));
@@ -203,7 +205,8 @@ public final class PolicyStatuses {
                     ENFORCED,
                     NOT_REPORTED,
                     "no instance of " + String.join(", ", silent.keySet())
-                            + " is reporting. To report, an instance must use the Redtier library, mount the" + " policy document and reach its Redis");
+                            + " is reporting. To report, an instance must use the Redtier library, mount the"
+                            + " policy document and reach its Redis");
         }
         return StatusCondition.isTrue(
                 ENFORCED,

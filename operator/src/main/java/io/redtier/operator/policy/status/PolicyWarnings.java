@@ -44,8 +44,12 @@ public final class PolicyWarnings {
                     SUSPENDED,
                     "SpecSuspend",
                     policy.id().kind() == PolicyKind.CACHE
-                            ? "spec.suspend is true: wherever Enforced reports the policy in effect, every" + " read goes to its loader or the app; locks and queues keep working. Set" + " suspend: false to resume caching"
-                            : "spec.suspend is true: wherever Enforced reports the policy in effect, its" + " limits allow all requests but keep counting. Set suspend: false to enforce" + " them again"));
+                            ? "spec.suspend is true: wherever Enforced reports the policy in effect, every"
+                                    + " read goes to its loader or the app; locks and queues keep working. Set"
+                                    + " suspend: false to resume caching"
+                            : "spec.suspend is true: wherever Enforced reports the policy in effect, its"
+                                    + " limits allow all requests but keep counting. Set suspend: false to enforce"
+                                    + " them again"));
         }
         paths(policy).ifPresent(warnings::add);
         clients(policy, publishResults).ifPresent(warnings::add);
@@ -79,7 +83,8 @@ public final class PolicyWarnings {
 
     private static void foreign(String field, List<String> paths, List<String> found) {
         paths.forEach(path -> ForeignPaths.instead(path)
-                .ifPresent(own -> found.add(field + ": \"" + path + "\" is unlikely to match any request path; use " + own)));
+                .ifPresent(own ->
+                        found.add(field + ": \"" + path + "\" is unlikely to match any request path; use " + own)));
     }
 
     private static Optional<StatusCondition> clients(Policy policy, Collection<PublishResult> publishResults) {
@@ -114,7 +119,8 @@ public final class PolicyWarnings {
                 CLIENTS_COUNT_AS_ONE,
                 PROXY_NOT_TRUSTED,
                 limits + ": clients of " + String.join(", ", workloads) + " behind an untrusted proxy" + where
-                        + " count as one client. If the proxy is yours, add its network to the pod annotation" + " redtier.io/trusted-proxies"));
+                        + " count as one client. If the proxy is yours, add its network to the pod annotation"
+                        + " redtier.io/trusted-proxies"));
     }
 
     /** Whom it counts, or whether it does. */

@@ -22,7 +22,8 @@ public final class SidecarWarnings {
             new TreeMap<>(policy.part().limits()).forEach((name, limit) -> {
                 if (limit.key().stream().anyMatch(part -> part.from() == KeyPart.Source.Principal)) {
                     warnings.add("spec.limits." + name + ".key: the sidecar of " + PublishedNames.text(workload)
-                            + " does not authenticate users, so Principal counts all requests together; use" + " {from: Header, name: ...} with a header that identifies the caller");
+                            + " does not authenticate users, so Principal counts all requests together; use"
+                            + " {from: Header, name: ...} with a header that identifies the caller");
                 }
             });
         }

@@ -61,7 +61,8 @@ final class NamespaceLabels {
                 return null;
             }
             LOG.warnf(
-                    "The operator lacks permission to read namespace %s, so no RedisCluster can allow it by" + " its labels: %s",
+                    "The operator lacks permission to read namespace %s, so no RedisCluster can allow it by"
+                            + " its labels: %s",
                     name, ServerRefusal.words(e));
             return Map.of();
         }

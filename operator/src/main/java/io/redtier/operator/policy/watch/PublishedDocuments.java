@@ -36,7 +36,9 @@ public final class PublishedDocuments {
         try {
             return Optional.of(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)));
         } catch (InvalidDocumentException e) {
-            LOG.warnf("%s contains no valid policy document and will be replaced: %s", map.getFullResourceName(), e.getMessage());
+            LOG.warnf(
+                    "%s contains no valid policy document and will be replaced: %s",
+                    map.getFullResourceName(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -88,7 +90,8 @@ public final class PublishedDocuments {
                 .filter(claim -> !isAllowed(workload, claim, watch))
                 .findFirst();
         strange.ifPresent(claim -> LOG.warnf(
-                "The policy document of %s claims the key prefix \"%s\" on %s without permission and will be" + " replaced",
+                "The policy document of %s claims the key prefix \"%s\" on %s without permission and will be"
+                        + " replaced",
                 PublishedNames.text(workload), claim.prefix(), claim.cluster().described()));
         return strange.isPresent() ? Optional.empty() : recalled;
     }

@@ -39,7 +39,8 @@ final class WatchedClusters {
         if (client.supports(ExternalRedis.class)) {
             return informers.add(scope.all(client.resources(ExternalRedis.class)), affected::clusterChanged);
         }
-        LOG.warn("The ExternalRedis CRD is not installed, so no ExternalRedis can be used. To install it, run" + " kubectl apply -f crds and restart the operator");
+        LOG.warn("The ExternalRedis CRD is not installed, so no ExternalRedis can be used. To install it, run"
+                + " kubectl apply -f crds and restart the operator");
         return new WatchedObjects<>(List.of());
     }
 

@@ -41,7 +41,8 @@ public final class RefusedDirectives {
 
     private static Optional<String> reason(String name, String value) {
         if (!NAME.matcher(name).matches()) {
-            return Optional.of("this is not a valid directive name; use lower case as in " + "redis.conf, for example tcp-keepalive");
+            return Optional.of("this is not a valid directive name; use lower case as in "
+                    + "redis.conf, for example tcp-keepalive");
         }
         if (FAMILIES.matcher(name).find()) {
             return Optional.of(OWNED);

@@ -180,11 +180,15 @@ public final class AutoscalingStep {
                 Optional.of(conflict.map(who -> isFalse(
                                 CONDITION,
                                 CONFLICT,
-                                who + " also scales the replicas, so the operator does not change their number; " + "delete it, or remove spec.autoscaling.maxReplicas"))
+                                who + " also scales the replicas, so the operator does not change their number; "
+                                        + "delete it, or remove spec.autoscaling.maxReplicas"))
                         .orElseGet(() -> dryRun
                                 ? isFalse(CONDITION, "DryRun", text)
                                 : words.isEmpty()
-                                        ? isFalse(CONDITION, "NoLoadYet", "waiting for the first load measurements of the Redis nodes")
+                                        ? isFalse(
+                                                CONDITION,
+                                                "NoLoadYet",
+                                                "waiting for the first load measurements of the Redis nodes")
                                         : isTrue(CONDITION, "Scaling", text))));
     }
 

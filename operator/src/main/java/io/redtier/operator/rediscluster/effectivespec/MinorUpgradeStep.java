@@ -81,7 +81,9 @@ public final class MinorUpgradeStep {
         }
         if (before != null && before.getPhase() == UpdatePhase.Updating) {
             return new Report(
-                    before, Optional.of(isFalse(CONDITION, "Updating", "upgrading the pods to version " + before.getVersion())));
+                    before,
+                    Optional.of(
+                            isFalse(CONDITION, "Updating", "upgrading the pods to version " + before.getVersion())));
         }
         try {
             return next(cluster, asked.get(), before, state, window, context);
@@ -149,27 +151,35 @@ public final class MinorUpgradeStep {
                             CONDITION,
                             "WaitingForWindow",
                             "the upgrade to " + version + " is waiting for the maintenance window"
-                                    + window.opens().map(at -> ", which opens at " + at).orElse(""))));
+                                    + window.opens()
+                                            .map(at -> ", which opens at " + at)
+                                            .orElse(""))));
         }
         if (!isSettled(cluster, state) || state.rollout().refusal().isPresent()) {
             return new Report(
                     before,
-                    Optional.of(
-                            isFalse(CONDITION, "WaitingForHealth", "the upgrade to " + version + " is waiting for the RedisCluster to become healthy")));
+                    Optional.of(isFalse(
+                            CONDITION,
+                            "WaitingForHealth",
+                            "the upgrade to " + version + " is waiting for the RedisCluster to become healthy")));
         }
         Optional<String> obstacle = firstOnes.begin(
                 cluster, version, context.getPrimaryCache().list().toList());
         if (obstacle.isPresent()) {
             return new Report(
                     before,
-                    Optional.of(isFalse(CONDITION, "WaitingForOthers", "the upgrade to " + version + " is waiting: " + obstacle.get())));
+                    Optional.of(isFalse(
+                            CONDITION,
+                            "WaitingForOthers",
+                            "the upgrade to " + version + " is waiting: " + obstacle.get())));
         }
         UpdateStatus update = new UpdateStatus();
         update.setFrom(asked);
         update.setVersion(version);
         update.setPrevious(present);
         update.setPhase(UpdatePhase.Updating);
-        return new Report(update, Optional.of(isFalse(CONDITION, "Updating", "upgrading the pods to version " + version)));
+        return new Report(
+                update, Optional.of(isFalse(CONDITION, "Updating", "upgrading the pods to version " + version)));
     }
 
     private VersionCatalogue catalogue(KubernetesClient client) {

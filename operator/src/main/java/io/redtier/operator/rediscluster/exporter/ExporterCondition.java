@@ -60,7 +60,8 @@ public final class ExporterCondition {
     }
 
     private static String remedy(RedisCluster cluster) {
-        return "Correct spec.exporter or the object that the error names; see: kubectl describe pods -l " + Labels.CLUSTER
+        return "Correct spec.exporter or the object that the error names; see: kubectl describe pods -l "
+                + Labels.CLUSTER
                 + "="
                 + cluster.getMetadata().getName() + "," + Labels.COMPONENT + "=" + Labels.EXPORTER + " -n "
                 + cluster.getMetadata().getNamespace();

@@ -83,7 +83,8 @@ public final class PodMonitors {
             }
             return Optional.of(
                     unknown
-                            ? "the PodMonitor CRD is not installed; install Prometheus Operator, or set " + "spec.monitoring.podMonitor: false to use annotations instead"
+                            ? "the PodMonitor CRD is not installed; install Prometheus Operator, or set "
+                                    + "spec.monitoring.podMonitor: false to use annotations instead"
                             : "the PodMonitor cannot be applied: " + ServerRefusal.advice(e));
         }
     }

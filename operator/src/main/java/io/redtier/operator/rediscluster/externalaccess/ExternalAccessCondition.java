@@ -52,7 +52,8 @@ public final class ExternalAccessCondition {
                     TYPE,
                     "NoAddress",
                     balanced
-                            ? "the Service " + name + " has no external address yet; if the Kubernetes cluster has no " + "load balancer controller, set type: NodePort"
+                            ? "the Service " + name + " has no external address yet; if the Kubernetes cluster has no "
+                                    + "load balancer controller, set type: NodePort"
                             : "no Redis pod is scheduled on a Kubernetes node yet"));
         }
         String host = endpoint.get().substring(0, endpoint.get().lastIndexOf(':'));

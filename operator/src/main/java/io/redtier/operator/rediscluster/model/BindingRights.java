@@ -55,14 +55,18 @@ public final class BindingRights {
                     : isFalse(
                             TYPE,
                             "NotApplied",
-                            secret
-                                    + " does not hold the application user yet; if this persists, " + "see the condition ConfigurationApplied");
+                            secret + " does not hold the application user yet; if this persists, "
+                                    + "see the condition ConfigurationApplied");
         }
         return cluster.getSpec().getAuth().getBindingUser() != null
-                ? isFalse(TYPE, ADMINISTRATOR, secret + " holds the default user with full permissions, as the spec requests")
+                ? isFalse(
+                        TYPE,
+                        ADMINISTRATOR,
+                        secret + " holds the default user with full permissions, as the spec requests")
                 : isFalse(
                         TYPE,
                         UNRESTRICTED,
-                        secret + " holds the default user with full permissions. Set spec.auth.bindingUser to " + "Client if only apps use it, or else to Administrator");
+                        secret + " holds the default user with full permissions. Set spec.auth.bindingUser to "
+                                + "Client if only apps use it, or else to Administrator");
     }
 }

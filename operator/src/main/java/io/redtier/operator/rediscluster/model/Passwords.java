@@ -59,7 +59,8 @@ public final class Passwords {
             return Optional.of(new BlockingError(
                     "PasswordRefused",
                     "spec.auth.passwordSecretRef: the password under " + key + " in the Secret " + name
-                            + " begins or ends with a space, or contains a line break or another control " + "character, which files and scripts would drop; replace it: " + create
+                            + " begins or ends with a space, or contains a line break or another control "
+                            + "character, which files and scripts would drop; replace it: " + create
                             + " --dry-run=client -o yaml | kubectl apply -f -"));
         }
         context.managedWorkflowAndDependentResourceContext().put(GIVEN, password.get());

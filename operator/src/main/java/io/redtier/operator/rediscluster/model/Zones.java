@@ -46,7 +46,8 @@ public final class Zones {
                 return null;
             }
             LOG.warnf(
-                    "The operator has no permission to read Kubernetes node %s, so it spreads " + "the copies of a shard across nodes, not zones: %s",
+                    "The operator has no permission to read Kubernetes node %s, so it spreads "
+                            + "the copies of a shard across nodes, not zones: %s",
                     name, ServerRefusal.words(e));
             return "";
         }

@@ -59,7 +59,8 @@ public final class PodTemplateCheck {
         }
         return Optional.of(new BlockingError(
                 "Refused",
-                String.join("; ", objections) + ". Until this is fixed, only the users of this generation are applied"));
+                String.join("; ", objections)
+                        + ". Until this is fixed, only the users of this generation are applied"));
     }
 
     private boolean isFresh(Passed last, RedisCluster cluster) {
@@ -83,7 +84,8 @@ public final class PodTemplateCheck {
             }
             return Optional.of("spec.podTemplate.spec references the " + HasMetadata.getKind(reference.kind()) + " "
                     + reference.name()
-                    + ", but the operator has no permission to check its opt-in label; " + "grant the operator's role the verb get on "
+                    + ", but the operator has no permission to check its opt-in label; "
+                    + "grant the operator's role the verb get on "
                     + HasMetadata.getPlural(reference.kind()) + ", as the Helm chart of this version does");
         }
     }

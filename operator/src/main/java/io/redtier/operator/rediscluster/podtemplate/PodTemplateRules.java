@@ -105,7 +105,9 @@ public final class PodTemplateRules {
         faults.addAll(SecurityRules.ofPod(pod.path("securityContext")));
         boolean named = !pod.path("serviceAccountName").asText().isEmpty();
         if (pod.path("automountServiceAccountToken").asBoolean() && !named) {
-            fault("automountServiceAccountToken", "a token needs an explicit service account; also set serviceAccountName");
+            fault(
+                    "automountServiceAccountToken",
+                    "a token needs an explicit service account; also set serviceAccountName");
         }
         Set<String> names = new HashSet<>();
         for (String list : List.of("containers", "initContainers")) {
@@ -154,7 +156,8 @@ public final class PodTemplateRules {
         if (container.path("image").asText().isEmpty()) {
             fault(
                     path + ".image",
-                    "an additional container needs an image; set one, for example" + " registry.example.com/exporter:1.2");
+                    "an additional container needs an image; set one, for example"
+                            + " registry.example.com/exporter:1.2");
         }
         each(container.path("ports"), path + ".ports", (port, at) -> {
             if (port.path("hostPort").asInt() != 0 || port.has("hostIP")) {
@@ -190,7 +193,9 @@ public final class PodTemplateRules {
         each(volume.at("/projected/sources"), path + ".projected.sources", (source, at) -> {
             only(PROJECTED, source, at + ".", "volume.");
             if (source.has("serviceAccountToken") && !serviceAccount) {
-                fault(at + ".serviceAccountToken", "a token needs an explicit service account; also set serviceAccountName");
+                fault(
+                        at + ".serviceAccountToken",
+                        "a token needs an explicit service account; also set serviceAccountName");
             }
         });
     }
@@ -205,7 +210,8 @@ public final class PodTemplateRules {
                     path + field,
                     instead != null
                             ? "use " + instead + " instead"
-                            : "Redtier manages this field, or it would exceed the restricted Pod Security Standard or " + "the permissions of the RedisCluster's author; remove it. Allowed fields: "
+                            : "Redtier manages this field, or it would exceed the restricted Pod Security Standard or "
+                                    + "the permissions of the RedisCluster's author; remove it. Allowed fields: "
                                     + String.join(
                                             ", ", allowed.stream().sorted().toList()));
         });

@@ -36,7 +36,8 @@ final class SecurityRules {
     private static final Map<String, Rule> CONTAINER = Map.of(
             "readOnlyRootFilesystem", new Rule(ANY, ""),
             "privileged", new Rule(value -> !value.asBoolean(), "privileged containers are not allowed; remove it"),
-            "allowPrivilegeEscalation", new Rule(value -> !value.asBoolean(), "privilege escalation is not allowed; remove it"),
+            "allowPrivilegeEscalation",
+                    new Rule(value -> !value.asBoolean(), "privilege escalation is not allowed; remove it"),
             "capabilities",
                     new Rule(
                             SecurityRules::areFew,

@@ -40,7 +40,8 @@ final class StrictPodSpec {
         } catch (JsonMappingException e) {
             return Optional.of(fault(e));
         } catch (JsonProcessingException e) {
-            return Optional.of(new Fault("", "the value cannot be parsed; see kubectl explain pod.spec for the format"));
+            return Optional.of(
+                    new Fault("", "the value cannot be parsed; see kubectl explain pod.spec for the format"));
         }
     }
 

@@ -49,13 +49,15 @@ public final class NetworkIsolation {
             return isTrue(
                     TYPE,
                     "Applied",
-                    "NetworkPolicy " + name + " allows pods in this namespace and in spec.access.allowedNamespaces; " + "the Kubernetes network plugin must enforce it");
+                    "NetworkPolicy " + name + " allows pods in this namespace and in spec.access.allowedNamespaces; "
+                            + "the Kubernetes network plugin must enforce it");
         }
         if (isWanted(cluster, false)) {
             return isFalse(
                     TYPE,
                     "NotApplied",
-                    "there is no NetworkPolicy " + name + " yet; if this persists, see the condition ConfigurationApplied");
+                    "there is no NetworkPolicy " + name
+                            + " yet; if this persists, see the condition ConfigurationApplied");
         }
         String open = "any pod can connect unless another NetworkPolicy blocks it";
         boolean given = cluster.getSpec().getNetworkPolicy() != null
@@ -65,6 +67,7 @@ public final class NetworkIsolation {
                 : isFalse(
                         TYPE,
                         OPEN,
-                        open + ". Set spec.networkPolicy: {enabled: true} to allow only this namespace and " + "spec.access.allowedNamespaces, or set enabled: false");
+                        open + ". Set spec.networkPolicy: {enabled: true} to allow only this namespace and "
+                                + "spec.access.allowedNamespaces, or set enabled: false");
     }
 }

@@ -82,7 +82,8 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                 .filter(RollingPod::isWreck)
                 .<Step>map(pod -> new Restart(
                         pod,
-                        "the pod is not running (" + pod.failure().orElseThrow().reason() + "), and the spec has changed"))
+                        "the pod is not running (" + pod.failure().orElseThrow().reason()
+                                + "), and the spec has changed"))
                 .toList();
         if (!wrecks.isEmpty()) {
             return Next.of(wrecks);
@@ -93,7 +94,9 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         List<Step> cutOff = sentinels.outdated().stream()
                 .filter(pod -> pod.encrypted() != sentinels.encrypted() && !pod.terminating())
                 .<Step>map(pod -> new Restart(
-                        pod, true, "the Redis nodes now communicate " + (sentinels.encrypted() ? "over TLS" : "without TLS")))
+                        pod,
+                        true,
+                        "the Redis nodes now communicate " + (sentinels.encrypted() ? "over TLS" : "without TLS")))
                 .toList();
         if (!cutOff.isEmpty()) {
             // All at once: they can connect to no node any more, so one after the other would take long and help
@@ -112,8 +115,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                     .or(() -> replica(groups, alone))
                     .or(() -> primary(groups))
                     .or(() -> last(data, pod -> alone.contains(pod.name()) && !held.contains(pod))
-                            .map(pod ->
-                                    restart(pod, "the pod has an outdated template, and no replica can take over")))
+                            .map(pod -> restart(pod, "the pod has an outdated template, and no replica can take over")))
                     .map(step -> Next.of(List.of(step)))
                     .orElseGet(() -> held.isEmpty() ? Next.NOTHING : hold(held, sole));
         }
@@ -143,7 +145,8 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         return new Next(
                 List.of(),
                 pods.stream()
-                        .map(pod -> restart(pod, "the restart requires approval: see the condition ConfigurationApplied"))
+                        .map(pod ->
+                                restart(pod, "the restart requires approval: see the condition ConfigurationApplied"))
                         .toList(),
                 Optional.of(sole.describe(pods, data.template())));
     }
@@ -215,8 +218,8 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         for (ReplicationGroup group : groups) {
             if (outdated.contains(group.primary()) && !group.replicas().isEmpty()) {
                 return group.handover()
-                        .apply(
-                                "all other pods have the new template; the switchover keeps " + "acknowledged writes, and the old primary restarts last");
+                        .apply("all other pods have the new template; the switchover keeps "
+                                + "acknowledged writes, and the old primary restarts last");
             }
         }
         return Optional.empty();

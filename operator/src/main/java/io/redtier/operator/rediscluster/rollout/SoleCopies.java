@@ -53,7 +53,8 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
                 List.of(approval(
                         edit,
                         template,
-                        "remove them now and restart their primaries without a copy, " + "losing the data that is only in memory")));
+                        "remove them now and restart their primaries without a copy, "
+                                + "losing the data that is only in memory")));
     }
 
     /** Why {@code pods} are not replaced. */
@@ -64,8 +65,8 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
                 .collect(Collectors.joining(", "));
         return new Problem(
                 REASON,
-                "these pods are not restarted with the new template, because their " + "memory holds the only copy of their data: "
-                        + held + ". " + wayOut,
+                "these pods are not restarted with the new template, because their "
+                        + "memory holds the only copy of their data: " + held + ". " + wayOut,
                 List.of(approval(edit, template, "restart " + names + " anyway and lose that data")));
     }
 }

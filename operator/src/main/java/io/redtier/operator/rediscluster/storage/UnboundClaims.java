@@ -86,11 +86,13 @@ public final class UnboundClaims {
         } catch (KubernetesClientException e) {
             return Optional.of(new BlockingError(
                     KEPT,
-                    "unbound PersistentVolumeClaims could not be replaced, and the operator will retry: " + ServerRefusal.advice(e)
+                    "unbound PersistentVolumeClaims could not be replaced, and the operator will retry: "
+                            + ServerRefusal.advice(e)
                             + ". To delete them manually: kubectl delete pvc -n "
                             + cluster.getMetadata().getNamespace() + " " + names.replace(",", "")));
         }
-        return Optional.of(new BlockingError(REPLACED, "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
+        return Optional.of(new BlockingError(
+                REPLACED, "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
     }
 
     private static void remove(RedisCluster cluster, Outdated outdated, Context<RedisCluster> context) {

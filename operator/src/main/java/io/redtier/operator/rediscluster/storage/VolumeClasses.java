@@ -53,9 +53,11 @@ public final class VolumeClasses {
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
                         OTHER_CLASS,
-                        "retained volumes keep their StorageClass, although the spec requests StorageClass " + wanted + ": "
+                        "retained volumes keep their StorageClass, although the spec requests StorageClass " + wanted
+                                + ": "
                                 + names(others)
-                                + ". If there are replicas, replace one volume at a time, and wait for Ready " + "before the next: kubectl delete pvc --wait=false -n "
+                                + ". If there are replicas, replace one volume at a time, and wait for Ready "
+                                + "before the next: kubectl delete pvc --wait=false -n "
                                 + cluster.getMetadata().getNamespace() + " <claim>, then delete its pod"));
     }
 
@@ -75,7 +77,8 @@ public final class VolumeClasses {
         return new BlockingError(
                 MISSING,
                 "no volume is bound to " + names(empty) + ". kubectl describe pvc" + namespace + claims
-                        + " shows why. If the StorageClass is wrong, correct " + "spec.persistence.storageClassName: unbound claims are recreated");
+                        + " shows why. If the StorageClass is wrong, correct "
+                        + "spec.persistence.storageClassName: unbound claims are recreated");
     }
 
     private static String names(List<PersistentVolumeClaim> claims) {

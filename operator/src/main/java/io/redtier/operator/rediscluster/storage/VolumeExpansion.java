@@ -161,7 +161,9 @@ public final class VolumeExpansion {
                 REFUSED,
                 "the volumes are unchanged, because the API server rejected their expansion to " + wanted + ": "
                         + String.join("; ", refusals)
-                        + ". Set allowVolumeExpansion: true in their StorageClass if its driver supports it, or " + "move the data to a new RedisCluster; all other changes are applied, and the operator " + "retries every "
+                        + ". Set allowVolumeExpansion: true in their StorageClass if its driver supports it, or "
+                        + "move the data to a new RedisCluster; all other changes are applied, and the operator "
+                        + "retries every "
                         + PAUSE.toMinutes() + " minutes");
     }
 
@@ -177,7 +179,8 @@ public final class VolumeExpansion {
                 : Optional.of(new BlockingError(
                         UNDER_WAY,
                         "the volumes are being expanded to " + wanted + ": " + small
-                                + ". If this persists, run kubectl describe pvc, and restart the " + "pod if a file system resize is pending"));
+                                + ". If this persists, run kubectl describe pvc, and restart the "
+                                + "pod if a file system resize is pending"));
     }
 
     private static Quantity capacity(PersistentVolumeClaim claim) {

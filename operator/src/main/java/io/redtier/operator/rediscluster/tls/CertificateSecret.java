@@ -33,7 +33,8 @@ final class CertificateSecret {
                     + "; create it with tls.crt, tls.key and ca.crt");
         }
         if (!UseConsent.isGiven(secret) && !(requested && CertificateRequest.made(secret))) {
-            return Optional.of("the Secret " + name + " has no opt-in label for this use; a user who can edit it can add the label: "
+            return Optional.of("the Secret " + name
+                    + " has no opt-in label for this use; a user who can edit it can add the label: "
                     + UseConsent.command("secret", name, namespace));
         }
         List<String> missing = List.of("tls.crt", "tls.key", "ca.crt").stream()

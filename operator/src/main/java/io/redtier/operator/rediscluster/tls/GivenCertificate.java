@@ -63,13 +63,15 @@ final class GivenCertificate {
             return Optional.of("tls.key does not match tls.crt; use the key and the certificate from the same request");
         }
         if (!showsClients(certificate)) {
-            return Optional.of("tls.crt is valid only for servers, but Redis nodes also present " + "it as clients; add the usage client auth");
+            return Optional.of("tls.crt is valid only for servers, but Redis nodes also present "
+                    + "it as clients; add the usage client auth");
         }
         if (given.notAfter().isBefore(now)) {
             return Optional.of("tls.crt expired at " + given.notAfter() + "; renew it");
         }
         if (certificate.getNotBefore().toInstant().isAfter(now)) {
-            return Optional.of("tls.crt is not valid before " + certificate.getNotBefore().toInstant());
+            return Optional.of(
+                    "tls.crt is not valid before " + certificate.getNotBefore().toInstant());
         }
         List<String> missing =
                 hosts.stream().filter(host -> !names(given.names(), host)).toList();
@@ -79,7 +81,8 @@ final class GivenCertificate {
         }
         return isTrusted(chain, anchors, now)
                 ? Optional.empty()
-                : Optional.of("tls.crt is not signed by ca.crt; add the intermediate " + "certificates to tls.crt, or use the correct ca.crt");
+                : Optional.of("tls.crt is not signed by ca.crt; add the intermediate "
+                        + "certificates to tls.crt, or use the correct ca.crt");
     }
 
     private static boolean showsClients(X509Certificate certificate) {

@@ -41,11 +41,13 @@ public record VersionCatalogue(Map<String, String> entries) {
     private static String checked(String line, String next) {
         String entry = "ConfigMap " + NAME + ", entry " + line + ": ";
         if (!next.matches("[0-9]{1,3}([.][0-9]{1,3}){1,2}")) {
-            throw new IllegalArgumentException(entry + "\"" + next + "\" is not a valid version; use a version such as 7.2.11");
+            throw new IllegalArgumentException(
+                    entry + "\"" + next + "\" is not a valid version; use a version such as 7.2.11");
         }
         if (numbers(next)[0] != numbers(line)[0]) {
-            throw new IllegalArgumentException(entry + next
-                    + " is a different major version, and major upgrades are never " + "automatic; set it in spec.version");
+            throw new IllegalArgumentException(
+                    entry + next + " is a different major version, and major upgrades are never "
+                            + "automatic; set it in spec.version");
         }
         return next;
     }

@@ -118,7 +118,8 @@ public class NodeUsers {
                 memory.of(pod.uid()).put(told.name(), new Known(told, ""));
                 return true;
             } catch (JedisException e) {
-                LOG.debugf("Postponed setting the replication user of %s at %s: %s", pod.name(), pod.ip(), e.getMessage());
+                LOG.debugf(
+                        "Postponed setting the replication user of %s at %s: %s", pod.name(), pod.ip(), e.getMessage());
                 return false;
             }
         });

@@ -88,9 +88,11 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
 
     private static Optional<Problem> flaw(UserSpec spec, String field) {
         if (spec.getName().equals(Passwords.DEFAULT_USER) || spec.getName().startsWith(AclUser.PREFIX)) {
-            return Optional.of(new Problem(
-                    "Refused",
-                    field + ".name: \"" + spec.getName() + "\" is reserved for a user that the operator manages; use another name, for example reports"));
+            return Optional.of(
+                    new Problem(
+                            "Refused",
+                            field + ".name: \"" + spec.getName()
+                                    + "\" is reserved for a user that the operator manages; use another name, for example reports"));
         }
         return rules(spec).stream()
                 .filter(rule -> rule.chars().anyMatch(c -> Character.isWhitespace(c) || Character.isISOControl(c)))

@@ -47,7 +47,8 @@ public final class UserReport {
                     USERS_APPLIED,
                     problems.get(0).reason(),
                     problems.stream().map(Problem::message).collect(Collectors.joining("; "))
-                            + "; until this is fixed, nodes keep the user's previous " + "definition, and all other users are applied");
+                            + "; until this is fixed, nodes keep the user's previous "
+                            + "definition, and all other users are applied");
         }
         if (paused) {
             return isFalse(USERS_APPLIED, "Paused", "spec.paused is set; users are not changed until it is removed");
@@ -116,8 +117,7 @@ public final class UserReport {
     private static String refusal(String user, String pod, String words) {
         Matcher refusal = REFUSAL.matcher(words);
         if (user.startsWith(AclUser.PREFIX)) {
-            return pod + " rejects the operator's user " + user + ": " + words
-                    + "; use Redis 7.0 or later";
+            return pod + " rejects the operator's user " + user + ": " + words + "; use Redis 7.0 or later";
         }
         if (!refusal.find()) {
             return SpecUsers.field(user) + ": " + pod + " rejects the user: " + words;

@@ -54,7 +54,8 @@ class DocumentCompilerTest {
                 rollout.podless(policy).resolve(),
                 "shop/limits",
                 Reason.TARGET_NOT_FOUND,
-                "spec.targetRefs: no pod in namespace shop is known to have the labels of Rollout" + " shop/catalog; start the workload");
+                "spec.targetRefs: no pod in namespace shop is known to have the labels of Rollout"
+                        + " shop/catalog; start the workload");
     }
 
     @Test

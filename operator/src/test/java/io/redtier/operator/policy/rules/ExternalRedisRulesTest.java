@@ -27,7 +27,8 @@ class ExternalRedisRulesTest {
                 Given.catalog().safeCluster().with(LOCK).resolve(),
                 "shop/pay",
                 Reason.CLUSTER_NOT_FOUND,
-                "spec.clusterRef: ExternalRedis shop/shop does not exist; create it, or reference an" + " existing one (kubectl get externalredis -A)");
+                "spec.clusterRef: ExternalRedis shop/shop does not exist; create it, or reference an"
+                        + " existing one (kubectl get externalredis -A)");
     }
 
     @Test
@@ -36,7 +37,8 @@ class ExternalRedisRulesTest {
                 Given.catalog().external("shop", STANDALONE, "").with(LOCK).resolve(),
                 "shop/pay",
                 Reason.UNSAFE_EVICTION,
-                "spec.locks.payment: whether ExternalRedis shop/shop may evict a held lock is unknown" + " until it is reachable; see its conditions for the cause");
+                "spec.locks.payment: whether ExternalRedis shop/shop may evict a held lock is unknown"
+                        + " until it is reachable; see its conditions for the cause");
         assertRejected(
                 Given.catalog()
                         .external("shop", STANDALONE, "evictionPolicy: allkeys-lru")
@@ -44,7 +46,9 @@ class ExternalRedisRulesTest {
                         .resolve(),
                 "shop/pay",
                 Reason.UNSAFE_EVICTION,
-                "spec.locks.payment: ExternalRedis shop/shop has memory policy allkeys-lru and may evict" + " a held lock; set the policy to noeviction, or point the clusterRef of the lock to a" + " Redis with noeviction");
+                "spec.locks.payment: ExternalRedis shop/shop has memory policy allkeys-lru and may evict"
+                        + " a held lock; set the policy to noeviction, or point the clusterRef of the lock to a"
+                        + " Redis with noeviction");
         assertAccepted(
                 Given.catalog()
                         .external("shop", STANDALONE, "evictionPolicy: noeviction")

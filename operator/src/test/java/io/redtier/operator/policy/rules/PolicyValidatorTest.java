@@ -34,7 +34,8 @@ class PolicyValidatorTest {
                 resolution,
                 "shop/a-young",
                 Reason.CONFLICTED,
-                "spec.caches.products: the older CachePolicy shop/z-old already uses this name for" + " Deployment shop/catalog; rename");
+                "spec.caches.products: the older CachePolicy shop/z-old already uses this name for"
+                        + " Deployment shop/catalog; rename");
         assertThat(resolution.document().orElseThrow().caches().get("products").policy())
                 .isEqualTo("shop/z-old");
     }
@@ -109,7 +110,9 @@ class PolicyValidatorTest {
                     taker,
                     "shop/older",
                     Reason.CONFLICTED,
-                    "spec.keyPrefix: \"" + prefix + "\" overlaps \"theirs:\" of CachePolicy shop/theirs, which is already using it on" + " RedisCluster shop/shop");
+                    "spec.keyPrefix: \"" + prefix
+                            + "\" overlaps \"theirs:\" of CachePolicy shop/theirs, which is already using it on"
+                            + " RedisCluster shop/shop");
             assertThat(taker.document()).isEmpty();
         }
         Policy mine = cache("shop/mine", 2, "mine:", "products");

@@ -31,7 +31,8 @@ class SafeKeepingTest {
                 resolution,
                 "shop/pay",
                 Reason.UNSAFE_EVICTION,
-                "spec.locks.payment: RedisCluster shop/shop has memory policy volatile-ttl and may evict" + " a held lock; set the policy to noeviction");
+                "spec.locks.payment: RedisCluster shop/shop has memory policy volatile-ttl and may evict"
+                        + " a held lock; set the policy to noeviction");
     }
 
     @Test
@@ -63,7 +64,9 @@ class SafeKeepingTest {
                 resolution,
                 "shop/pay",
                 Reason.INVALID,
-                "spec.locks.payment.minReplicasAcked: 1 is more than the 0 replicas of RedisCluster" + " shop/shop, so the lock could never be acquired; set it to at most 0, or raise its" + " spec.replicas");
+                "spec.locks.payment.minReplicasAcked: 1 is more than the 0 replicas of RedisCluster"
+                        + " shop/shop, so the lock could never be acquired; set it to at most 0, or raise its"
+                        + " spec.replicas");
     }
 
     @Test
@@ -82,12 +85,16 @@ class SafeKeepingTest {
                         .resolve(),
                 "shop/mail",
                 Reason.UNSAFE_EVICTION,
-                "spec.queues.outbox: RedisCluster shop/shop has memory policy allkeys-lru and may evict" + " jobs; set the policy to noeviction, or point the clusterRef of the queue to a Redis" + " with noeviction");
+                "spec.queues.outbox: RedisCluster shop/shop has memory policy allkeys-lru and may evict"
+                        + " jobs; set the policy to noeviction, or point the clusterRef of the queue to a Redis"
+                        + " with noeviction");
         assertRejected(
                 Given.catalog().safeCluster().with(mail).resolve(),
                 "shop/mail",
                 Reason.UNSAFE_EVICTION,
-                "spec.queues.outbox: RedisCluster shop/shop loses jobs when its pods restart; point the" + " clusterRef of the queue to a RedisCluster with persistence.mode AppendOnly and" + " memory.policy noeviction");
+                "spec.queues.outbox: RedisCluster shop/shop loses jobs when its pods restart; point the"
+                        + " clusterRef of the queue to a RedisCluster with persistence.mode AppendOnly and"
+                        + " memory.policy noeviction");
         Resolution accepted =
                 Given.catalog().durableCluster("shop/shop").with(mail).resolve();
         assertAccepted(accepted, "shop/mail");
@@ -111,12 +118,16 @@ class SafeKeepingTest {
                         .resolve(),
                 "shop/views",
                 Reason.UNSAFE_EVICTION,
-                "spec.caches.counts: RedisCluster shop/shop has memory policy allkeys-lfu and may evict" + " pending write-behind changes; set the policy to noeviction, or point the clusterRef of" + " the cache to a Redis with noeviction");
+                "spec.caches.counts: RedisCluster shop/shop has memory policy allkeys-lfu and may evict"
+                        + " pending write-behind changes; set the policy to noeviction, or point the clusterRef of"
+                        + " the cache to a Redis with noeviction");
         assertRejected(
                 Given.catalog().safeCluster().with(policy).resolve(),
                 "shop/views",
                 Reason.UNSAFE_EVICTION,
-                "spec.caches.counts: RedisCluster shop/shop loses pending write-behind changes when its" + " pods restart; point the clusterRef of the cache to a RedisCluster with" + " persistence.mode AppendOnly and memory.policy noeviction");
+                "spec.caches.counts: RedisCluster shop/shop loses pending write-behind changes when its"
+                        + " pods restart; point the clusterRef of the cache to a RedisCluster with"
+                        + " persistence.mode AppendOnly and memory.policy noeviction");
         Resolution accepted =
                 Given.catalog().durableCluster("shop/shop").with(policy).resolve();
         assertAccepted(accepted, "shop/views");

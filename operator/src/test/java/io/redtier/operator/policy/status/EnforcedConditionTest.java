@@ -55,7 +55,8 @@ class EnforcedConditionTest {
                 "False",
                 "NotYetLoaded",
                 "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
-                        + ") have loaded the policy: a runs no policy document; b runs generation 2 and rejected a" + " document: limits.x: no");
+                        + ") have loaded the policy: a runs no policy document; b runs generation 2 and rejected a"
+                        + " document: limits.x: no");
         assertThat(status.getInstances().getLoaded()).isEqualTo(1);
         assertThat(status.getInstances().getTotal()).isEqualTo(3);
     }
@@ -67,7 +68,8 @@ class EnforcedConditionTest {
                 "Enforced",
                 "False",
                 "NotAccepted",
-                "an earlier version of this policy is in effect for Deployment shop/catalog; see the" + " Accepted condition for why this version is not");
+                "an earlier version of this policy is in effect for Deployment shop/catalog; see the"
+                        + " Accepted condition for why this version is not");
     }
 
     @Test
@@ -98,7 +100,8 @@ class EnforcedConditionTest {
                 "False",
                 "NotYetLoaded",
                 "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
-                        + ") have loaded the policy: no report from b, c (ready, but has no policy document yet," + " cannot reach Redis, or does not use Redtier)");
+                        + ") have loaded the policy: no report from b, c (ready, but has no policy document yet,"
+                        + " cannot reach Redis, or does not use Redtier)");
         assertThat(status.getInstances().getSummary()).isEqualTo("1/3");
     }
 }

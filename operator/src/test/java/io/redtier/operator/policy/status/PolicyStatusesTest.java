@@ -47,7 +47,9 @@ class PolicyStatusesTest {
                 "NotReported",
                 "no instance of Deployment shop/catalog (revision " + REVISION
                         + "), StatefulSet shop/a-store (revision "
-                        + document(STORE).revision() + ") is reporting. To report, an instance must use the Redtier library, mount the policy" + " document and reach its Redis");
+                        + document(STORE).revision()
+                        + ") is reporting. To report, an instance must use the Redtier library, mount the policy"
+                        + " document and reach its Redis");
         assertThat(status.getInstances().getSummary()).isEqualTo("0/0");
         assertThat(status.getObservedGeneration()).isEqualTo(5);
         assertThat(status.getDocuments())

@@ -35,7 +35,9 @@ class PolicyWarningsTest {
                     assertThat(condition.type()).isEqualTo("PathsNeverMatch");
                     assertThat(condition.message())
                             .startsWith(
-                                    "spec.limits.a.when.paths: \"/api/.*\" is unlikely to match any request path; use" + " \"/api/**\"; spec.limits.a.when.paths: \"/users/:id\" is unlikely to match any request" + " path; use \"/users/*\"")
+                                    "spec.limits.a.when.paths: \"/api/.*\" is unlikely to match any request path; use"
+                                            + " \"/api/**\"; spec.limits.a.when.paths: \"/users/:id\" is unlikely to match any request"
+                                            + " path; use \"/users/*\"")
                             .doesNotContain("dots", "/orders");
                 });
         Policy caches = PolicyReader.read(Serialization.unmarshal("""
@@ -50,7 +52,8 @@ class PolicyWarningsTest {
                 .singleElement()
                 .extracting(StatusCondition::message)
                 .asString()
-                .startsWith("spec.caches.pages.http.paths: \"/search?q=*\" is unlikely to match any request path;" + " use \"/search\"");
+                .startsWith("spec.caches.pages.http.paths: \"/search?q=*\" is unlikely to match any request path;"
+                        + " use \"/search\"");
     }
 
     @Test

@@ -30,7 +30,8 @@ class SidecarWarningsTest {
         assertThat(SidecarWarnings.of(POLICY, HELLO, List.of(pod(true, List.of()))))
                 .singleElement()
                 .asString()
-                .startsWith("spec.limits.per-user.key: the sidecar of Deployment shop/hello does not authenticate" + " users");
+                .startsWith("spec.limits.per-user.key: the sidecar of Deployment shop/hello does not authenticate"
+                        + " users");
         assertThat(SidecarWarnings.of(POLICY, HELLO, List.of(pod(false, List.of()))))
                 .isEmpty();
     }

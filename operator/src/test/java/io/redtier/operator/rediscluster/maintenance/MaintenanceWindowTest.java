@@ -53,7 +53,8 @@ class MaintenanceWindowTest {
 
         assertThat(window.open()).isFalse();
         assertThat(window.fault())
-                .contains("spec.maintenanceWindow.start: 0 5 31 2 * never matches a date; correct the day or the" + " month");
+                .contains("spec.maintenanceWindow.start: 0 5 31 2 * never matches a date; correct the day or the"
+                        + " month");
     }
 
     private static RedisCluster cluster(String start, String zone, String annotation) {

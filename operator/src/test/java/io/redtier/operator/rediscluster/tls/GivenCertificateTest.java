@@ -50,6 +50,7 @@ class GivenCertificateTest {
         assertThat(problem(issue(AUTHORITY, "cache.other.svc"), AUTHORITY, NOW))
                 .isEqualTo("tls.crt is not valid for cache.shop.svc; add the missing subject alternative names");
         assertThat(problem(GOOD, CertificateIssuer.authority("stranger", NOW), NOW))
-                .isEqualTo("tls.crt is not signed by ca.crt; add the intermediate certificates to tls.crt, or use the correct ca.crt");
+                .isEqualTo(
+                        "tls.crt is not signed by ca.crt; add the intermediate certificates to tls.crt, or use the correct ca.crt");
     }
 }

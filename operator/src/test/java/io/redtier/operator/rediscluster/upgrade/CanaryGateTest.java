@@ -20,7 +20,8 @@ class CanaryGateTest {
         assertThat(firstOnes.begin(one, "7.2.11", List.of(one, two)))
                 .as("asked again")
                 .isEmpty();
-        assertThat(firstOnes.begin(two, "7.2.11", List.of(one, two))).contains("shop/one is upgraded first, as the canary");
+        assertThat(firstOnes.begin(two, "7.2.11", List.of(one, two)))
+                .contains("shop/one is upgraded first, as the canary");
 
         assertThat(firstOnes.begin(two, "7.2.11", List.of(cluster("one", "Updating"), two)))
                 .contains("shop/one is upgraded first, as the canary");

@@ -52,7 +52,8 @@ class SpecUsersTest {
         assertThat(given.problems())
                 .containsExactly(new Problem(
                         "SecretNotAllowed",
-                        "spec.auth.users[a].passwordSecretRef: the Secret foreign lacks the opt-in label; to" + " allow its use, run: kubectl label secret foreign -n shop redtier.io/use=allowed"));
+                        "spec.auth.users[a].passwordSecretRef: the Secret foreign lacks the opt-in label; to"
+                                + " allow its use, run: kubectl label secret foreign -n shop redtier.io/use=allowed"));
     }
 
     @Test
@@ -116,6 +117,7 @@ class SpecUsersTest {
                 .containsOnly("Refused")
                 .hasSize(4);
         assertThat(given.problems().get(3).message())
-                .isEqualTo("spec.auth.users[two-lines]: \"+get?requirepass x\" contains a space or a control character; remove that character");
+                .isEqualTo(
+                        "spec.auth.users[two-lines]: \"+get?requirepass x\" contains a space or a control character; remove that character");
     }
 }

@@ -77,10 +77,11 @@ class UserReportTest {
                 "");
 
         assertThat(UserReport.condition(plan, PODS, List.of(), true))
-                .isEqualTo(StatusCondition.isFalse(
-                        "UsersApplied",
-                        "SecretMissing",
-                        "create it; until this is fixed, nodes keep the user's previous definition, and all other users are applied"));
+                .isEqualTo(
+                        StatusCondition.isFalse(
+                                "UsersApplied",
+                                "SecretMissing",
+                                "create it; until this is fixed, nodes keep the user's previous definition, and all other users are applied"));
     }
 
     @Test
