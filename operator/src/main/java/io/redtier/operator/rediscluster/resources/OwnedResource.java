@@ -21,7 +21,7 @@ public abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernete
     }
 
     /** For the proxies that Quarkus makes of those that need more than their type. */
-    OwnedResource() {
+    protected OwnedResource() {
         this.objectName = cluster -> "";
     }
 
