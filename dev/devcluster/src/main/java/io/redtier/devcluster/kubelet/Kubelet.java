@@ -47,6 +47,7 @@ public final class Kubelet implements AutoCloseable {
     private final ContainerRuntime runtime;
     private final PodHosts hosts = new PodHosts();
     private final LimitedVolumes limited = new LimitedVolumes();
+    private final ConfigChanges configChanges = new ConfigChanges();
     private final ClaimFolders claims;
     private final PodNetworks networks;
     private final ExecutorService pool = Executors.newCachedThreadPool(daemon("kubelet"));
@@ -98,6 +99,7 @@ public final class Kubelet implements AutoCloseable {
                             statusPatch,
                             new EventRecorder(client, "kubelet", node.name(), clock),
                             new ApiConfigSource(client),
+                            configChanges,
                             images,
                             runtime,
                             addresses,
@@ -122,6 +124,7 @@ public final class Kubelet implements AutoCloseable {
             leases.renew(node.name());
         }
         PeriodicTask.start(timer, settings.heartbeat(), () -> pool.execute(this::heartbeat));
+        configChanges.start(client, settings.volumeRefresh());
         informer = client.pods().inAnyNamespace().runnableInformer(0).addEventHandler(new ResourceEventHandler<>() {
             @Override
             public void onAdd(Pod pod) {
@@ -289,6 +292,7 @@ public final class Kubelet implements AutoCloseable {
         if (informer != null) {
             informer.close();
         }
+        configChanges.close();
         timer.shutdownNow();
         pool.shutdownNow();
         runtime.close();

@@ -37,6 +37,7 @@ record Node(
         StatusPatch statusPatch,
         EventRecorder events,
         ConfigSource configs,
+        ConfigChanges configChanges,
         ImageTable images,
         ContainerRuntime runtime,
         Function<Pod, String> addresses,

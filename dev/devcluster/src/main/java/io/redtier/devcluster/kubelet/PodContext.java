@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.devcluster.podnetwork.PodNetwork;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,8 @@ final class PodContext {
     private final ContainerFactory factory;
     private volatile Pod pod;
     private PodNetwork network;
+    private long configChangesSeen;
+    private Instant refreshDue = Instant.MIN;
 
     PodContext(Node node, Pod pod, String ip) {
         this.node = node;
@@ -117,7 +120,14 @@ final class PodContext {
     }
 
     synchronized void refresh() throws ContainerConfigException, IOException {
-        volumes.prepare();
+        // Counted before the objects are read, so that a change during the read causes another one.
+        long changes = node.configChanges().count(pod.getMetadata().getNamespace());
+        Instant now = node.clock().instant();
+        if (changes != configChangesSeen || !now.isBefore(refreshDue)) {
+            volumes.prepare();
+            configChangesSeen = changes;
+            refreshDue = now.plus(ConfigChanges.MAX_AGE);
+        }
     }
 
     synchronized ContainerSpec spec(Container container) throws ContainerConfigException, IOException {

@@ -1,5 +1,6 @@
 package io.redtier.devcluster.podnetwork;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,11 +33,24 @@ final class Listeners {
      */
     static Set<InetSocketAddress> of(long pid) throws IOException {
         Path tables = Path.of("/proc", Long.toString(pid), "net");
-        Set<InetSocketAddress> found = new HashSet<>(parse(Files.readAllLines(tables.resolve("tcp"))));
+        Set<InetSocketAddress> found = new HashSet<>(read(tables.resolve("tcp")));
         if (Files.exists(tables.resolve("tcp6"))) {
-            found.addAll(parse(Files.readAllLines(tables.resolve("tcp6"))));
+            found.addAll(read(tables.resolve("tcp6")));
         }
         return found;
+    }
+
+    /** The kernel lists the listeners first, and the connections after them can be tens of thousands. */
+    private static Set<InetSocketAddress> read(Path table) throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (BufferedReader reader = Files.newBufferedReader(table)) {
+            String line = reader.readLine();
+            while (line != null && (lines.isEmpty() || line.contains(" " + LISTEN + " "))) {
+                lines.add(line);
+                line = reader.readLine();
+            }
+        }
+        return parse(lines);
     }
 
     /** Reads one table, of either family. */
