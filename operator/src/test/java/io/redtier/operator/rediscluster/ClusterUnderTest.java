@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -24,6 +25,7 @@ import io.redtier.runtime.tls.NodeSocketFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +46,20 @@ public final class ClusterUnderTest implements AutoCloseable {
     private final EmbeddedCluster kubernetes;
     private final KubernetesClient client;
     private final String namespace;
+    private final CachedReads<RedisCluster> clusters;
+    private final CachedReads<Pod> pods;
+    private final CachedReads<Event> events;
+    private final CachedReads<Secret> secrets;
 
     /** Applies the RedisCluster {@code shop}, which is {@code spec} and nothing that the API server fills in. */
     public ClusterUnderTest(EmbeddedCluster kubernetes, String namespace, String spec) {
         this.kubernetes = kubernetes;
         this.client = kubernetes.client();
         this.namespace = namespace;
+        this.clusters = new CachedReads<>(kubernetes, RedisCluster.class, namespace);
+        this.pods = new CachedReads<>(kubernetes, Pod.class, namespace);
+        this.events = new CachedReads<>(kubernetes, Event.class, namespace);
+        this.secrets = new CachedReads<>(kubernetes, Secret.class, namespace);
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(namespace)
@@ -84,7 +94,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         await("the spec of " + namespace + " is applied")
                 .atMost(PATIENCE.multipliedBy(2))
                 .untilAsserted(() -> {
-                    RedisCluster cluster = resource().get();
+                    RedisCluster cluster = clusters.get("shop");
                     assertThat(Conditions.find(cluster.getStatus().getConditions(), "ConfigurationApplied"))
                             .get()
                             .extracting(Condition::getObservedGeneration, Condition::getReason)
@@ -108,7 +118,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     public RedisClusterStatus status() {
-        return Optional.ofNullable(resource().get().getStatus()).orElseGet(RedisClusterStatus::new);
+        return Optional.ofNullable(clusters.get("shop").getStatus()).orElseGet(RedisClusterStatus::new);
     }
 
     public Optional<Condition> condition(String type) {
@@ -157,18 +167,19 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     private List<String> events() {
-        return client.v1().events().inNamespace(namespace).list().getItems().stream()
+        return events.list().stream()
                 .filter(event -> "RedisCluster".equals(event.getInvolvedObject().getKind()))
                 .map(Event::getReason)
                 .toList();
     }
 
     public List<Pod> pods(String component) {
-        return client.pods()
-                .inNamespace(namespace)
-                .withLabels(Labels.selector("shop", component))
-                .list()
-                .getItems();
+        return pods.list().stream()
+                .filter(pod -> pod.getMetadata()
+                        .getLabels()
+                        .entrySet()
+                        .containsAll(Labels.selector("shop", component).entrySet()))
+                .toList();
     }
 
     /**
@@ -250,9 +261,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Of the user with all rights; null where there is none. */
     public String administratorPassword() {
-        return client.secrets().inNamespace(namespace).withName("shop-users").get() == null
-                ? null
-                : secret("shop-users").get("default");
+        return secrets.get("shop-users") == null ? null : secret("shop-users").get("default");
     }
 
     public Map<String, String> binding() {
@@ -265,8 +274,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     private Map<String, String> secret(String name) {
-        Map<String, String> data =
-                client.secrets().inNamespace(namespace).withName(name).get().getData();
+        Map<String, String> data = new LinkedHashMap<>(secrets.get(name).getData());
         data.replaceAll((key, value) -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
         return data;
     }
@@ -298,9 +306,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     @Override
     public void close() {
         resource().delete();
-        await("the pods of " + namespace + " are gone")
-                .atMost(PATIENCE)
-                .until(() ->
-                        client.pods().inNamespace(namespace).list().getItems().isEmpty());
+        await("the pods of " + namespace + " are gone").atMost(PATIENCE).until(() -> pods.list()
+                .isEmpty());
     }
 }

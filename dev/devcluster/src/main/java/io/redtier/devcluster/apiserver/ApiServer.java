@@ -27,6 +27,7 @@ import io.redtier.devcluster.apiserver.resource.Deletions;
 import io.redtier.devcluster.apiserver.resource.Endpoint;
 import io.redtier.devcluster.apiserver.resource.Reads;
 import io.redtier.devcluster.apiserver.resource.Writes;
+import io.redtier.devcluster.apiserver.store.ResourceKey;
 import io.redtier.devcluster.apiserver.store.Store;
 import io.redtier.devcluster.apiserver.subresource.AccessReviews;
 import io.redtier.devcluster.apiserver.subresource.Binding;
@@ -51,6 +52,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The API server of the embedded Kubernetes: fabric8's mock server in CRUD mode, with what clients of a real one rely on
@@ -75,6 +78,7 @@ public final class ApiServer implements AutoCloseable {
     private final ServerCertificate certificate;
     private final Identities identities = new Identities();
     private final AccessRecord record = new AccessRecord();
+    private final Map<List<String>, Long> revisions = new ConcurrentHashMap<>();
     private final Path kubeconfig;
     private final KubernetesClient client;
 
@@ -84,6 +88,8 @@ public final class ApiServer implements AutoCloseable {
         web = new TlsWebServer(certificate);
         ApiDispatcher dispatcher = new ApiDispatcher();
         Store store = new Store(dispatcher::requestResourceVersion);
+        store.observe((collection, event) -> revisions.put(
+                List.of(collection, ResourceKey.of(collection, event.after()).namespace()), event.revision()));
         Kinds kinds = new Kinds();
         store.observe(new CustomKindRegistration(kinds, store));
         Shapes shapes = new Shapes(kinds);
@@ -184,6 +190,16 @@ public final class ApiServer implements AutoCloseable {
     /** {@return how many requests of a user were to change something so far, whether or not they did} */
     public long writes(String user) {
         return record.writes(user);
+    }
+
+    /**
+     * Lets a test that polls skip a request whose answer it already has.
+     *
+     * @param collection {@code group/plural}, such as {@code apps/deployments} or {@code /pods}
+     * @return the revision of the latest change to these objects in the namespace; 0 if there was none
+     */
+    public long revision(String collection, String namespace) {
+        return revisions.getOrDefault(List.of(collection, namespace), 0L);
     }
 
     /** {@return a client of this server, closed with it} */
