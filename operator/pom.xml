@@ -13,6 +13,9 @@
   <properties>
     <!-- Nodes and pods of one observation are compared as the very objects that they are. -->
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
+    <!-- One for each suite: they mostly wait. -->
+    <it.forks>4</it.forks>
+    <unit.forks>2</unit.forks>
   </properties>
 
   <dependencies>
@@ -129,7 +132,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Those with an API server mock start the whole operator, each class anew. -->
-          <forkCount>${it.forks}</forkCount>
+          <forkCount>${unit.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -140,7 +143,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Two at a time end soonest so. -->
+          <!-- The best order for two forks, which the full tier uses. -->
           <runOrder>reversealphabetical</runOrder>
           <includes combine.self="override">
             <include>**/*Suite.java</include>

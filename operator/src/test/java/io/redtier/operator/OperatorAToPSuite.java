@@ -1,5 +1,6 @@
 package io.redtier.operator;
 
+import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
@@ -9,6 +10,7 @@ import org.junit.platform.suite.api.Suite;
  * The first half, by name, of the tests of an operator in the same process, on one embedded Kubernetes. See {@link ChaosSuite}.
  */
 @Suite
+@ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @IncludeClassNamePatterns(".*\\.[A-P][^.]*IT")
 @IncludeTags(OperatorAToPSuite.TAG)

@@ -1,5 +1,6 @@
 package io.redtier.sample;
 
+import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
@@ -7,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 
 /** What stops a server that others would miss, or needs another set-up. See {@link ShopSuite}. */
 @Suite
+@ExcludeEngines("archunit")
 @SelectPackages("io.redtier.sample")
 @IncludeClassNamePatterns(".*IT")
 @IncludeTags(OutageSuite.TAG)

@@ -1,5 +1,6 @@
 package io.redtier.sample;
 
+import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
@@ -10,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
  * has users, products and orders of its own, and expects others to have used the shop before. {@link OutageSuite} has the rest.
  */
 @Suite
+@ExcludeEngines("archunit")
 @SelectPackages("io.redtier.sample")
 @IncludeClassNamePatterns(".*IT")
 @ExcludeTags(OutageSuite.TAG)

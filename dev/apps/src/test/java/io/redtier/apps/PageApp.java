@@ -84,6 +84,8 @@ record PageApp(Path folder, Path repository, String policies, String arguments) 
         builder.environment().put("QUARKUS_HTTP_PORT", Integer.toString(port));
         // Else it asks who runs it, and waits for an answer.
         builder.environment().put("QUARKUS_ANALYTICS_DISABLED", "true");
+        // Maven runs for seconds here, too short for the optimizing compiler to pay off.
+        builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         if (policies != null) {
             builder.environment().put("REDTIER_POLICY_DIR", policies);
         }

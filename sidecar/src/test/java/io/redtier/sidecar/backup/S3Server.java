@@ -57,6 +57,8 @@ final class S3Server implements AutoCloseable {
                         endpoint(), secureEndpoint(), keys, SECRET, KEY, SECRET));
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-jar",
                         "target/test-servers/s3proxy.jar",
                         "--properties",
