@@ -30,6 +30,7 @@ public class EmbeddedClusterResource implements QuarkusTestResourceLifecycleMana
     @Override
     public Map<String, String> start() {
         cluster = EmbeddedCluster.builder()
+                .plainClient()
                 .crds(Path.of("../crds"))
                 .images(Path.of("src/test/resources/images.json"))
                 // As many as a RedisCluster with shards has pods, and fewer zones.
@@ -41,7 +42,8 @@ public class EmbeddedClusterResource implements QuarkusTestResourceLifecycleMana
         ChartRights.createRole(cluster);
         Config config = Config.fromKubeconfig(new File(cluster.kubeconfig().toString()));
         Map<String, String> properties = new HashMap<>();
-        put(properties, "api-server-url", config.getMasterUrl());
+        // Without TLS, too. The operators that tests start as processes use TLS.
+        put(properties, "api-server-url", cluster.client().getConfiguration().getMasterUrl());
         put(properties, "ca-cert-data", config.getCaCertData());
         put(properties, "client-cert-data", config.getClientCertData());
         put(properties, "client-key-data", config.getClientKeyData());

@@ -53,8 +53,8 @@ public final class EmbeddedCluster implements AutoCloseable {
             blackhole = new Blackhole(addresses.spareAddress());
             parts.push(blackhole);
             blackhole.removeStale(addresses::hasPodAddress);
-            apiServer =
-                    ApiServer.start(new ApiServerConfig(directory, settings.port, addresses.serviceNetwork(), clock));
+            apiServer = ApiServer.start(new ApiServerConfig(
+                    directory, settings.port, addresses.serviceNetwork(), clock, settings.plainClient));
             parts.push(apiServer);
             client = apiServer.client();
             for (Path folder : settings.crds) {

@@ -28,6 +28,7 @@ public final class EmbeddedClusterBuilder {
     private Duration volumeRefresh = DEFAULT_REFRESH;
     Duration crashBackoff = Backoff.KUBELET.base();
     int port;
+    boolean plainClient;
     boolean nodes = true;
     private int nodeCount = 1;
     private List<String> zones = List.of("zone-a");
@@ -117,6 +118,15 @@ public final class EmbeddedClusterBuilder {
      */
     public EmbeddedClusterBuilder probePatience(int periods) {
         patience = periods;
+        return this;
+    }
+
+    /**
+     * Connects the cluster's own client, and with it the controllers and nodes, to a second port on 127.0.0.1 without TLS. The
+     * kubeconfig and pods still use TLS. For test JVMs: without the optimizing compiler, AES-GCM takes a quarter of their CPU time.
+     */
+    public EmbeddedClusterBuilder plainClient() {
+        plainClient = true;
         return this;
     }
 

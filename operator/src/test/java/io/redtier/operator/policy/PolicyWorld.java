@@ -77,6 +77,7 @@ public final class PolicyWorld implements AutoCloseable {
         redis = RedisProcess.start(directory, PASSWORD);
         cluster = EmbeddedCluster.builder()
                 .directory(directory.resolve("cluster"))
+                .plainClient()
                 .crds(Path.of("..", "crds"))
                 .nodes(false)
                 .controllers(false)

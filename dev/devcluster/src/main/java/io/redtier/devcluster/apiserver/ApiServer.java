@@ -133,7 +133,8 @@ public final class ApiServer implements AutoCloseable {
             web.vertx().setPeriodic(BOOKMARK_MILLIS, timer -> watches.bookmark());
             kubeconfig = Kubeconfig.write(config.directory(), url(), caPem(), token());
             client = new KubernetesClientBuilder()
-                    .withConfig(clientConfig())
+                    .withConfig(clientConfig(
+                            config.plainClient() ? "http://127.0.0.1:" + web.startPlain() : url().toString()))
                     .withHttpClientFactory(new LostConnections())
                     .build();
         } catch (RuntimeException e) {
@@ -248,9 +249,9 @@ public final class ApiServer implements AutoCloseable {
         mock.shutdown();
     }
 
-    private Config clientConfig() {
+    private Config clientConfig(String url) {
         return new ConfigBuilder(Config.empty())
-                .withMasterUrl(url().toString())
+                .withMasterUrl(url)
                 .withCaCertData(java.util.Base64.getEncoder()
                         .encodeToString(caPem().getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                 .withOauthToken(token())

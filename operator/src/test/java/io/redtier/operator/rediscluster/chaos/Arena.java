@@ -30,6 +30,7 @@ final class Arena implements AutoCloseable {
 
     private Arena() {
         var settings = EmbeddedCluster.builder()
+                .plainClient()
                 .crds(Path.of("../crds"))
                 .images(Path.of("src/test/resources/images.json"))
                 .nodes(3)

@@ -81,20 +81,36 @@ public final class TlsWebServer extends MockWebServer {
         if (server != null) {
             throw new IllegalStateException("The API server has already been started");
         }
-        server = vertx.createHttpServer(new HttpServerOptions()
-                .setHost(address.getHostAddress())
-                .setPort(port)
+        server = vertx.createHttpServer(options(address, port)
                 .setSsl(true)
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setKeyCertOptions(new PemKeyCertOptions()
                         .addKeyValue(Buffer.buffer(certificate.keyPem()))
-                        .addCertValue(Buffer.buffer(certificate.certificatePem())))
+                        .addCertValue(Buffer.buffer(certificate.certificatePem()))));
+        server.requestHandler(this::handle);
+        await(server.listen(), "listen on " + address.getHostAddress() + ":" + port);
+    }
+
+    /**
+     * Also answers without TLS on a free loopback port, until the shutdown.
+     *
+     * @return the port
+     */
+    public int startPlain() {
+        HttpServer plain = vertx.createHttpServer(options(InetAddress.getLoopbackAddress(), 0))
+                .requestHandler(this::handle);
+        await(plain.listen(), "listen without TLS");
+        return plain.actualPort();
+    }
+
+    private static HttpServerOptions options(InetAddress address, int port) {
+        return new HttpServerOptions()
+                .setHost(address.getHostAddress())
+                .setPort(port)
                 .setWebSocketSubProtocols(SUB_PROTOCOLS)
                 .setMaxInitialLineLength(16 * 1024)
                 .setTcpNoDelay(true)
-                .setHandle100ContinueAutomatically(true));
-        server.requestHandler(this::handle);
-        await(server.listen(), "listen on " + address.getHostAddress() + ":" + port);
+                .setHandle100ContinueAutomatically(true);
     }
 
     @Override
