@@ -52,8 +52,8 @@ class SpecUsersTest {
         assertThat(given.problems())
                 .containsExactly(new Problem(
                         "SecretNotAllowed",
-                        "spec.auth.users[a].passwordSecretRef: the Secret foreign does not allow that; somebody who may"
-                                + " change it can: kubectl label secret foreign -n shop redtier.io/use=allowed"));
+                        "spec.auth.users[a].passwordSecretRef: the Secret foreign lacks the opt-in label; to"
+                                + " allow its use, run: kubectl label secret foreign -n shop redtier.io/use=allowed"));
     }
 
     @Test
@@ -117,7 +117,7 @@ class SpecUsersTest {
                 .containsOnly("Refused")
                 .hasSize(4);
         assertThat(given.problems().get(3).message())
-                .isEqualTo("spec.auth.users[two-lines]: \"+get?requirepass x\" holds a blank or a control character;"
-                        + " remove it");
+                .isEqualTo(
+                        "spec.auth.users[two-lines]: \"+get?requirepass x\" contains a space or a control character; remove that character");
     }
 }
