@@ -162,7 +162,7 @@ class InjectionTest {
                 .satisfiesExactly(
                         first -> assertThat(first)
                                 .contains(
-                                        "annotation redtier.io/trusted-proxies: \"10.0.0.0/33\" is no network; write"),
+                                        "annotation redtier.io/trusted-proxies: \"10.0.0.0/33\" is not a valid CIDR block; use"),
                         second -> assertThat(second)
                                 .contains("annotation redtier.io/app-protocol: \"http2\" is no protocol; write Http1"));
         assertThat(environment(injection.pod().getSpec().getInitContainers().get(0)))

@@ -103,7 +103,8 @@ class DocumentCompilerTest {
                 .with(limit("shop/limits", 2, "per-ip", 200))
                 .resolve();
 
-        assertRejected(after, "shop/catalog", Reason.INVALID, "spec.caches.products.ttl: \"soon\" is no duration");
+        assertRejected(
+                after, "shop/catalog", Reason.INVALID, "spec.caches.products.ttl: \"soon\" is not a valid duration");
         assertThat(inForce(after, "shop/catalog")).isEqualTo(InForce.EARLIER);
         assertThat(after.document().orElseThrow().caches())
                 .isEqualTo(before.document().orElseThrow().caches());

@@ -190,8 +190,8 @@ class PolicyReaderTest {
                     keyPrefix: ""        | spec.keyPrefix: "" is empty
                     keyPrefix: "rl:x:"   | spec.keyPrefix: "rl:x:" overlaps "rl:", which Redtier itself uses
                     keyPrefix: "r"       | spec.keyPrefix: "r" overlaps "rl:"
-                    caches: {c: {ttl: soon}} | spec.caches.c.ttl: "soon" is no duration
-                    caches: {c: {ttl: 0s}}   | spec.caches.c.ttl: "0s" is too short; write "1ms" or more
+                    caches: {c: {ttl: soon}} | spec.caches.c.ttl: "soon" is not a valid duration
+                    caches: {c: {ttl: 0s}}   | spec.caches.c.ttl: "0s" is too short; use "1ms" or more
                     caches: {c: {ttl: 99999h99999h}} | spec.caches.c.ttl: "99999h99999h"
                     caches: {c: {ttl: 1h, storage: {maxValueSize: 0}}} | spec.caches.c.storage.maxValueSize: "0" is too small
                     targetRefs: []           | spec.targetRefs: is empty; write at least one workload
