@@ -3,6 +3,7 @@ package io.redtier.sidecar;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.util.internal.PlatformDependent;
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.cache.BodyMemoryBudget;
 import io.redtier.sidecar.cache.CacheRules;
@@ -10,6 +11,8 @@ import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsMemory;
 import io.redtier.sidecar.proxy.InFlightRequests;
+import io.redtier.sidecar.proxy.LoadLimits;
+import io.redtier.sidecar.proxy.LoadShedding;
 import io.redtier.sidecar.proxy.ProxyVerticle;
 import io.redtier.sidecar.ratelimit.UntrustedProxies;
 import io.vertx.core.DeploymentOptions;
@@ -45,6 +48,7 @@ public final class Sidecar implements AutoCloseable {
     private final InFlightRequests inFlightRequests = new InFlightRequests(meters);
     private final CorsMemory corsMemory = new CorsMemory();
     private final UntrustedProxies untrustedProxies = new UntrustedProxies(System::nanoTime);
+    private final LoadShedding shedding;
     private final Redtier redtier;
     private final ResponseCache caching;
     private final Vertx vertx;
@@ -59,7 +63,12 @@ public final class Sidecar implements AutoCloseable {
 
     /** With another way to get policies. */
     Sidecar(SidecarConfig config, Redtier.Builder policies) {
+        this(config, policies, LoadLimits.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory()));
+    }
+
+    Sidecar(SidecarConfig config, Redtier.Builder policies, LoadLimits limits) {
         this.config = config;
+        this.shedding = new LoadShedding(limits, inFlightRequests::count, meters);
         CacheRules cacheRules = new CacheRules();
         this.redtier = policies.meterRegistry(meters)
                 // In JSON the bodies of responses would take a third more, and longer to read.
@@ -95,6 +104,7 @@ public final class Sidecar implements AutoCloseable {
                             caching,
                             workers,
                             inFlightRequests,
+                            shedding,
                             corsMemory,
                             untrustedProxies);
                     proxyVerticles.add(proxyVerticle);

@@ -1,9 +1,11 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.sidecar.config.SidecarConfig;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.SocketAddress;
@@ -29,11 +31,13 @@ final class AppConnections {
 
     private final Vertx vertx;
     private final SidecarConfig config;
+    private final Handler<HttpConnection> onOpen;
     private final HttpClient pooled;
     private final HttpClient unpooled;
     private long trustedFrom = System.nanoTime();
 
-    AppConnections(Vertx vertx, SidecarConfig config) {
+    AppConnections(Vertx vertx, SidecarConfig config, Handler<HttpConnection> onOpen) {
+        this.onOpen = onOpen;
         this.vertx = vertx;
         this.config = config;
         this.pooled = client(options());
@@ -89,8 +93,10 @@ final class AppConnections {
                         .setHttp1MaxSize(MAX_CONNECTIONS)
                         .setHttp2MaxSize(MAX_HTTP2_CONNECTIONS)
                         .setCleanerPeriod((int) CLEANER_PERIOD.toMillis()))
-                .withConnectHandler(
-                        connection -> AppCodec.install(connection, 2 * ProxyVerticle.MAX_HEAD, this::distrust))
+                .withConnectHandler(connection -> {
+                    AppCodec.install(connection, 2 * ProxyVerticle.MAX_HEAD, this::distrust);
+                    onOpen.handle(connection);
+                })
                 .build();
     }
 

@@ -52,16 +52,20 @@ final class IdleConnections {
     }
 
     /** Begins to watch the server, whose requests go to the handler. */
-    HttpServer watch(Vertx vertx, HttpServer server, Handler<HttpServerRequest> next) {
+    HttpServer watch(Vertx vertx, HttpServer server, Handler<HttpConnection> onOpen, Handler<HttpServerRequest> next) {
         vertx.setPeriodic(Math.min(unfinished.toMillis(), idle.toMillis()) / LOOKS, timer -> look());
-        return server.connectionHandler(this::opened).requestHandler(request -> {
-            Client client = clients.get(request.connection());
-            if (client != null) {
-                client.last = request;
-                client.waitsSince = 0;
-            }
-            next.handle(request);
-        });
+        return server.connectionHandler(connection -> {
+                    opened(connection);
+                    onOpen.handle(connection);
+                })
+                .requestHandler(request -> {
+                    Client client = clients.get(request.connection());
+                    if (client != null) {
+                        client.last = request;
+                        client.waitsSince = 0;
+                    }
+                    next.handle(request);
+                });
     }
 
     private void opened(HttpConnection connection) {

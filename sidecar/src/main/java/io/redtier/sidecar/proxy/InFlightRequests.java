@@ -28,6 +28,11 @@ public final class InFlightRequests {
         meters.gauge("redtier.sidecar.open.requests", inFlight);
     }
 
+    /** Returns the number of requests in flight. */
+    public int count() {
+        return inFlight.get();
+    }
+
     /** Counts what {@code next} serves. */
     Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next) {
         return request -> {

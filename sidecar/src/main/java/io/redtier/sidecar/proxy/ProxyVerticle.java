@@ -39,6 +39,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private final ResponseCache caching;
     private final WorkerExecutor workers;
     private final InFlightRequests inFlightRequests;
+    private final LoadShedding shedding;
     private final CorsMemory corsMemory;
     private final UntrustedProxies untrustedProxies;
     private HttpServer server;
@@ -49,6 +50,7 @@ public final class ProxyVerticle extends AbstractVerticle {
             ResponseCache caching,
             WorkerExecutor workers,
             InFlightRequests inFlightRequests,
+            LoadShedding shedding,
             CorsMemory corsMemory,
             UntrustedProxies untrustedProxies) {
         this.config = config;
@@ -56,6 +58,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         this.caching = caching;
         this.workers = workers;
         this.inFlightRequests = inFlightRequests;
+        this.shedding = shedding;
         this.corsMemory = corsMemory;
         this.untrustedProxies = untrustedProxies;
     }
@@ -73,7 +76,7 @@ public final class ProxyVerticle extends AbstractVerticle {
                 .setPerFrameWebSocketCompressionSupported(false)
                 .setReuseAddress(true));
         idleConnections
-                .watch(vertx, server, inFlightRequests.counting(chain()))
+                .watch(vertx, server, shedding::accept, shedding.admitting(inFlightRequests.counting(chain())))
                 .listen(config.listenPort(), config.listenHost())
                 .<Void>mapEmpty()
                 .onComplete(started);
@@ -81,7 +84,7 @@ public final class ProxyVerticle extends AbstractVerticle {
 
     /** The chain of a request: rate limits, then the response cache, then the app. The first two may answer it themselves. */
     private Handler<HttpServerRequest> chain() {
-        AppConnections connections = new AppConnections(vertx, config);
+        AppConnections connections = new AppConnections(vertx, config, shedding::watchBuffer);
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 

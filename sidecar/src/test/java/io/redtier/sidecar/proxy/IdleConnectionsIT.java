@@ -32,7 +32,7 @@ class IdleConnectionsIT {
     void start() {
         IdleConnections clients = new IdleConnections(UNFINISHED, IDLE);
         server = vertx.createHttpServer(clients.configure(new HttpServerOptions()));
-        clients.watch(vertx, server, this::serve)
+        clients.watch(vertx, server, connection -> {}, this::serve)
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()

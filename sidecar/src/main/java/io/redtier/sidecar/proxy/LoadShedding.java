@@ -1,0 +1,111 @@
+package io.redtier.sidecar.proxy;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.redtier.sidecar.http.Problem;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sheds the load that exceeds the {@link LoadLimits}, so that the container is not OOM-killed. Thread-safe. */
+public final class LoadShedding {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LoadShedding.class);
+    private static final String METRIC = "redtier.sidecar.shed";
+    private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+
+    private final LoadLimits limits;
+    private final IntSupplier requests;
+    private final Counter shedConnections;
+    private final Counter shedRequests;
+    private final StalledConnections stalled;
+    private final Counter shedUploads;
+    private final AtomicInteger uploads = new AtomicInteger();
+    private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARNING_INTERVAL);
+
+    /** @param requests returns the number of requests in flight */
+    public LoadShedding(LoadLimits limits, IntSupplier requests, MeterRegistry meters) {
+        this.limits = limits;
+        this.requests = requests;
+        this.shedConnections = meters.counter(METRIC, "limit", "connections");
+        this.shedRequests = meters.counter(METRIC, "limit", "requests");
+        Counter shedStalled = meters.counter(METRIC, "limit", "stalled");
+        this.shedUploads = meters.counter(METRIC, "limit", "uploads");
+        this.stalled = new StalledConnections(
+                limits.stalled(),
+                () -> record(shedStalled, limits.stalled(), "connections that do not read their data"));
+    }
+
+    /** Counts a new client connection, and closes it if there are too many. */
+    void accept(HttpConnection connection) {
+        Channel channel = ((ConnectionBase) connection).channel();
+        int open = connections.incrementAndGet();
+        channel.closeFuture().addListener(closed -> connections.decrementAndGet());
+        if (open > limits.connections()) {
+            record(shedConnections, limits.connections(), "client connections");
+            connection.close();
+        } else {
+            watchBuffer(connection);
+            channel.pipeline()
+                    .addFirst(new UploadGate(
+                            uploads,
+                            limits.uploads(),
+                            () -> record(shedUploads, limits.uploads(), "uploads that wait for the app")));
+        }
+    }
+
+    /** Passes requests to {@code next}, or answers 503 if too many are in flight. */
+    Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next) {
+        return request -> {
+            if (requests.getAsInt() < limits.requests()) {
+                next.handle(request);
+                return;
+            }
+            record(shedRequests, limits.requests(), "requests in flight");
+            request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
+            new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")
+                    .answer(request);
+        };
+    }
+
+    /** Watches a connection to a client or to the app. If too many stall, the one that has stalled longest is closed. */
+    void watchBuffer(HttpConnection connection) {
+        Channel channel = ((ConnectionBase) connection).channel();
+        channel.closeFuture().addListener(closed -> stalled.remove(channel));
+        channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelWritabilityChanged(ChannelHandlerContext context) {
+                if (channel.isWritable()) {
+                    stalled.remove(channel);
+                } else {
+                    stalled.add(channel);
+                }
+                context.fireChannelWritabilityChanged();
+            }
+        });
+    }
+
+    private void record(Counter counter, int limit, String what) {
+        counter.increment();
+        long last = warnedAt.get();
+        long now = System.nanoTime();
+        if (now - last >= WARNING_INTERVAL && warnedAt.compareAndSet(last, now)) {
+            LOG.warn(
+                    "the sidecar sheds load because it reached its limit of {} {}; add replicas of the app",
+                    limit,
+                    what);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.redtier.sidecar.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Counts a client connection while its request body waits in the heap for the app, and closes it if it starts a large upload
+ * while too many others wait. Closing a waiting connection instead would free its memory too late. One per connection.
+ */
+final class UploadGate extends ChannelDuplexHandler {
+
+    /** More than the head of a request can be. */
+    private static final int LARGE = ProxyVerticle.MAX_HEAD;
+
+    private final AtomicInteger waiting;
+    private final int limit;
+    private final Runnable onShed;
+    private boolean counted;
+    private long bytesInThisRead;
+
+    /** @param waiting the number of waiting uploads, shared by all connections */
+    UploadGate(AtomicInteger waiting, int limit, Runnable onShed) {
+        this.waiting = waiting;
+        this.limit = limit;
+        this.onShed = onShed;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof ByteBuf bytes) {
+            bytesInThisRead += bytes.readableBytes();
+            if (bytesInThisRead > LARGE
+                    && !counted
+                    && waiting.get() >= limit
+                    && context.pipeline().get(Http2ConnectionHandler.class) == null) {
+                bytes.release();
+                onShed.run();
+                context.close();
+                return;
+            }
+        }
+        context.fireChannelRead(message);
+    }
+
+    /** Vert.x turns automatic reading off when the queue of the request body is full. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        bytesInThisRead = 0;
+        context.fireChannelReadComplete();
+        count(context.channel().isActive() && !context.channel().config().isAutoRead());
+    }
+
+    @Override
+    public void read(ChannelHandlerContext context) {
+        if (context.channel().config().isAutoRead()) {
+            count(false);
+        }
+        context.read();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        count(false);
+        context.fireChannelInactive();
+    }
+
+    private void count(boolean waits) {
+        if (waits != counted) {
+            counted = waits;
+            waiting.addAndGet(waits ? 1 : -1);
+        }
+    }
+}
