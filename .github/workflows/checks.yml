@@ -33,6 +33,7 @@ jobs:
         with: {distribution: temurin, java-version: "17", cache: maven}
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: ./redtier demo --script install
+      - run: ./redtier demo --script quickstart
 
   kubernetes:
     name: end-to-end tests on kind
