@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class UploadGate extends ChannelDuplexHandler {
 
-    /** More than the head of a request can be. */
-    private static final int LARGE = ProxyVerticle.MAX_HEAD;
+    /** Small enough for every request in flight to hold this much. */
+    private static final int LARGE = 8 * 1024;
 
     private final AtomicInteger waiting;
     private final int limit;
@@ -50,7 +50,13 @@ final class UploadGate extends ChannelDuplexHandler {
     public void channelReadComplete(ChannelHandlerContext context) {
         bytesInThisRead = 0;
         context.fireChannelReadComplete();
-        count(context.channel().isActive() && !context.channel().config().isAutoRead());
+        boolean waits = context.channel().isActive() && !context.channel().config().isAutoRead();
+        if (waits && !counted && waiting.get() >= limit) {
+            onShed.run();
+            context.close();
+        } else {
+            count(waits);
+        }
     }
 
     @Override
