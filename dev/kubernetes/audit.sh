@@ -13,12 +13,19 @@ excuse_operator_pods() {
   operator_pods | jq -Rc --argjson line "${1:-$(audit_log | wc -l)}" '{pod: ., $line}' >>"$SUITE/excused"
 }
 
+# excuse_namespace NAMESPACE: ignores the requests of the running operator pods in a namespace where they are about to lose their
+# permissions. Pods that start later have no excuse.
+excuse_namespace() {
+  operator_pods | jq -Rc --argjson line "$(audit_log | wc -l)" --arg namespace "$1" '{pod: ., $line, $namespace}' >>"$SUITE/excused"
+}
+
 # Fails if the API server denied a request of the operator for lack of permissions, or has recorded no request.
 check_audit_log() {
   local requests denied
   requests=$(audit_log | jq -Rc --argjson start "$AUDIT_START" --slurpfile excused "$SUITE/excused" 'input_line_number as $line
     | select($line > $start) | fromjson? | .user.extra["authentication.kubernetes.io/pod-name"][0] as $pod
-    | select(all($excused[]; .pod != $pod or $line <= .line))')
+    | .objectRef.namespace as $namespace
+    | select(all($excused[]; .pod != $pod or $line <= .line or (.namespace and .namespace != $namespace)))')
   # Admission checks the permissions for owner references, and reports an ordinary 403.
   denied=$(jq -r 'select(.annotations["authorization.k8s.io/decision"] == "forbid"
       or (.responseStatus.code == 403 and (.responseStatus.message // "" | test("ownerRef"))))

@@ -5,10 +5,11 @@ in_system() { "$1" --namespace redtier-system "${@:2}"; }
 operators() { in_system kubectl get pods --selector app.kubernetes.io/component=operator --output "jsonpath={range .items[*]}$1{\"\n\"}{end}"; }
 operator_pods() { operators '{.metadata.name}'; }
 installed_version() { in_system helm list --output json | jq -r '.[].app_version'; }
+has_custom_values() { [ "$(in_system helm get values redtier --output json | jq length)" != 0 ]; }
 
 # Installs the chart of this checkout with its default values, unless an earlier case has done so.
 use_current_operator() {
-  [ "$(installed_version)" != "$(product_version)" ] || return 0
+  [ "$(installed_version)" != "$(product_version)" ] || has_custom_values || return 0
   remove_redtier
   install_chart "$ROOT/helm/redtier" "$(product_version)"
 }
@@ -20,10 +21,10 @@ use_release() {
   excuse_operator_pods 0
 }
 
-# install_chart DIRECTORY VERSION
+# install_chart DIRECTORY VERSION [HELM_OPTION...]
 install_chart() {
   create_restricted_namespace redtier-system
-  did "helm install of $2" in_system helm install redtier "$1" --wait --timeout 5m
+  did "helm install of $2" in_system helm install redtier "$1" --wait --timeout 5m "${@:3}"
   await_operators "$2"
 }
 

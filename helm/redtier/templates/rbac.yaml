@@ -70,6 +70,12 @@ rules:
     resources: [configmaps]
     resourceNames: [redtier-versions]
     verbs: [get]
+  {{- if .Values.watchNamespaces }}
+  # Events of the Lease, which report watched namespaces that are inaccessible.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [get, create, patch]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -16,6 +16,7 @@ import io.javaoperatorsdk.operator.processing.event.source.controller.Controller
 import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceDeleteEvent;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.operator.namespaces.WatchedNamespaces;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.spi.AlterableContext;
 import jakarta.enterprise.inject.Any;
@@ -26,7 +27,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,12 +40,6 @@ public class Controllers {
 
     /** Those that are waited for end within a few seconds: no node and no API server is waited for longer. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    /**
-     * For those that were told to end, on a machine that has next to no time for them. They may change nothing any
-     * more.
-     */
-    private static final Duration LAST_PATIENCE = Duration.ofMinutes(1);
 
     private static final long PACE_MILLIS = 20;
 
@@ -68,13 +62,15 @@ public class Controllers {
     private final Operator operator;
     private final BeanManager beans;
     private final Fence fence;
+    private final WatchedNamespaces namespaces;
     /** Names of controllers without a definition. */
     private volatile Set<String> missing = Set.of();
 
-    public Controllers(Operator operator, BeanManager beans, Fence fence) {
+    public Controllers(Operator operator, BeanManager beans, Fence fence, WatchedNamespaces namespaces) {
         this.operator = operator;
         this.beans = beans;
         this.fence = fence;
+        this.namespaces = namespaces;
     }
 
     /** Each starts to reconcile when its informers are in sync; returns when all do. */
@@ -85,6 +81,7 @@ public class Controllers {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
         started().forEach(controller -> {
+            limitNamespaces(controller);
             controller.start();
             if (isFirst(controller)) {
                 awaitFirstReconciliation(controller);
@@ -120,6 +117,18 @@ public class Controllers {
         return new DefaultContext<>(null, controller, object, false, false);
     }
 
+    /**
+     * The SDK's {@code changeNamespaces} works only on a running controller, and a controller does not start while one of
+     * its namespaces is forbidden. All informers of a controller read this set when they start.
+     */
+    private void limitNamespaces(Controller<?> controller) {
+        Set<String> watched = controller.getConfiguration().getInformerConfig().getNamespaces();
+        if (!namespaces.isEverywhere() && !watched.equals(Set.copyOf(namespaces.active()))) {
+            watched.addAll(namespaces.active());
+            watched.retainAll(namespaces.active());
+        }
+    }
+
     private void startThreads() {
         ConfigurationService configuration = operator.getConfigurationService();
         configuration.getExecutorServiceManager().start(configuration);
@@ -146,7 +155,7 @@ public class Controllers {
         startThreads();
         fence.allowReads(true);
         try {
-            all().stream().filter(Controllers::isFirst).forEach(Controllers::warmUp);
+            started().filter(Controllers::isFirst).forEach(this::warmUp);
         } finally {
             fence.allowReads(false);
             stop();
@@ -154,7 +163,8 @@ public class Controllers {
     }
 
     @SuppressWarnings("unchecked")
-    private static <P extends HasMetadata> void warmUp(Controller<P> controller) {
+    private <P extends HasMetadata> void warmUp(Controller<P> controller) {
+        limitNamespaces(controller);
         controller.start(false);
         if (controller.getReconciler() instanceof LeadershipAware<?> reconciler) {
             known(controller).findFirst().ifPresent(object -> ((LeadershipAware<P>) reconciler)
@@ -173,27 +183,22 @@ public class Controllers {
 
     /**
      * Returns when nothing works any more and nothing is remembered: another operator acts before this one does again.
+     * Closes the fence.
      *
      * @throws IllegalStateException if something still works
      */
     void stop() {
         ExecutorServiceManager threads = operator.getConfigurationService().getExecutorServiceManager();
-        ExecutorService work = threads.reconcileExecutorService();
         List<Controller<? extends HasMetadata>> all = all();
         // First, so that nothing begins that is not known then: the SDK would take it for under way for ever.
         all.forEach(controller -> controller.getEventProcessor().stop());
         List<Runnable> forgetting = all.stream().map(Controllers::forget).toList();
+        // Before the informers stop: their caches are empty then, and a reconciliation would take everything for
+        // deleted.
+        Reconciliations.end(threads.reconcileExecutorService(), threads.workflowExecutorService(), fence, PATIENCE);
         all.forEach(Controller::stop);
         threads.scheduledExecutorService().shutdownNow();
-        threads.stop(PATIENCE);
-        try {
-            if (!work.awaitTermination(LAST_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("timed out waiting for a reconciliation to finish");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for reconciliations to finish", e);
-        }
+        threads.stop(Duration.ZERO);
         forgetting.forEach(Runnable::run);
         destroyBeans();
     }
@@ -221,6 +226,7 @@ public class Controllers {
 
     private Stream<Controller<? extends HasMetadata>> started() {
         return all().stream()
+                .filter(controller -> !namespaces.isNowhere())
                 .filter(controller ->
                         !missing.contains(controller.getConfiguration().getName()));
     }

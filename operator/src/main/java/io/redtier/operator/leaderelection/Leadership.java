@@ -6,6 +6,7 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.status.ServerRefusal;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import org.jboss.logging.Logger;
 /**
  * Starts the controllers: at once where this is the only operator, else when it is elected leader. Before that, and
  * after another one is elected, it only answers HTTP: it watches nothing and talks to no Redis, except to warm up once.
+ * The leader restarts the controllers when a watched namespace becomes inaccessible or accessible again.
  */
 @ApplicationScoped
 public class Leadership {
@@ -24,6 +26,7 @@ public class Leadership {
     private static final long PACE_MILLIS = 200;
 
     private final Controllers controllers;
+    private final NamespaceMonitor namespaces;
     private final Fence fence;
     private final Config config;
     private final OperatorConfig.LeaseSettings settings;
@@ -35,8 +38,10 @@ public class Leadership {
     private volatile LeaderTerm leaderTerm;
     private volatile boolean prepared;
 
-    public Leadership(Controllers controllers, Fence fence, Config config, OperatorConfig settings) {
+    public Leadership(
+            Controllers controllers, NamespaceMonitor namespaces, Fence fence, Config config, OperatorConfig settings) {
         this.controllers = controllers;
+        this.namespaces = namespaces;
         this.fence = fence;
         this.config = config;
         this.settings = settings.lease();
@@ -53,10 +58,14 @@ public class Leadership {
     }
 
     void start(@Observes StartupEvent event) {
+        namespaces.start();
         if (settings.namespace().isEmpty()) {
+            namespaces.select();
             fence.open(LeaderTerm.ENDLESS);
             controllers.start();
             leaderTerm = LeaderTerm.ENDLESS;
+            prepared = true;
+            thread.start();
             return;
         }
         // So that there is time for a second try.
@@ -77,9 +86,13 @@ public class Leadership {
                 if (leaderTerm != null && leaderTerm.isOver()) {
                     stepDown();
                 }
-                if (leaderTerm == null && !election.term().isOver()) {
-                    act(election.term());
-                } else if (!prepared && election.isStandby()) {
+                if (leaderTerm != null && namespaces.isSelectionOutdated()) {
+                    restart();
+                }
+                LeaderTerm now = election == null ? LeaderTerm.ENDLESS : election.term();
+                if (leaderTerm == null && !now.isOver()) {
+                    act(now);
+                } else if (!prepared && election != null && election.isStandby()) {
                     prepare();
                 }
             } while (!ending.await(PACE_MILLIS, TimeUnit.MILLISECONDS));
@@ -90,6 +103,7 @@ public class Leadership {
 
     private void prepare() {
         try {
+            namespaces.select();
             controllers.warmUp();
         } catch (RuntimeException e) {
             LOG.warn("Warm-up failed, so this operator will be slower to take over as the leader", e);
@@ -98,14 +112,20 @@ public class Leadership {
         LOG.info("This operator is on standby and ready to take over");
     }
 
-    private void act(LeaderTerm now) {
+    private void act(LeaderTerm now) throws InterruptedException {
         LOG.info("This operator is now the leader");
         prepared = true;
         fence.open(now);
         try {
+            namespaces.select();
             controllers.start();
             leaderTerm = now;
         } catch (RuntimeException e) {
+            stop();
+            if (namespaces.select()) {
+                LOG.info("The accessible namespaces changed while the controllers were starting; starting them again");
+                return;
+            }
             ServerRefusal.missingRight(e)
                     .ifPresentOrElse(
                             right -> LOG.errorf(
@@ -115,10 +135,20 @@ public class Leadership {
                             () -> LOG.error(
                                     "This operator cannot do its work and gives up leadership so that another can try",
                                     e));
-            stop();
             prepared = false;
-            election.resign();
+            if (election != null) {
+                election.resign();
+            } else {
+                ending.await(settings.duration().toMillis(), TimeUnit.MILLISECONDS);
+            }
         }
+    }
+
+    /** Keeps the Lease, so {@link #followLease} starts the controllers again at once. */
+    private void restart() {
+        LOG.info("The accessible namespaces have changed; restarting the controllers");
+        leaderTerm = null;
+        stopControllers();
     }
 
     private void stepDown() {
@@ -130,6 +160,10 @@ public class Leadership {
 
     private void stop() {
         fence.close();
+        stopControllers();
+    }
+
+    private void stopControllers() {
         try {
             controllers.stop();
         } catch (RuntimeException e) {
@@ -138,16 +172,18 @@ public class Leadership {
         }
     }
 
-    void stop(@Observes ShutdownEvent event) throws InterruptedException {
+    /** Before the SDK's own observer, which would interrupt reconciliations while the fence is open. */
+    void stop(@Observes @Priority(0) ShutdownEvent event) throws InterruptedException {
         ending.countDown();
         if (election != null) {
             election.leave();
-            if (!prepared) {
-                // Nobody waits for what it was doing.
-                thread.interrupt();
-            }
-            thread.join();
         }
+        if (!prepared) {
+            // Nobody waits for what it was doing.
+            thread.interrupt();
+        }
+        thread.join();
+        namespaces.stop();
         if (leaderTerm != null) {
             // What is under way may come to its end: the fence is open until then.
             controllers.stop();

@@ -82,10 +82,8 @@ public class OrphanedUsers {
 
     /** Stops looking. */
     synchronized void stop() {
-        if (executor != null) {
-            executor.shutdownNow();
-            executor = null;
-        }
+        BackgroundTasks.end(executor);
+        executor = null;
     }
 
     /** Nothing may escape: the executor would not look again. */
@@ -126,7 +124,8 @@ public class OrphanedUsers {
         boolean moved = !removal.moved().isEmpty();
         Duration least = moved ? settings.moveGrace() : settings.verifyEvery();
         Duration most = moved ? settings.moveGraceMax() : settings.userGrace();
-        if (!isAdmitted(user)) {
+        // The labels of an inaccessible namespace are unknown, not absent.
+        if (!watch.isHidden(user.workload()) && !isAdmitted(user)) {
             publisher.removeUser(user);
         } else if (removal.isOverdue(now, most)) {
             reporter.userTaken(user, most);

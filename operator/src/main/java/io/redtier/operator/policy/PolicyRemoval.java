@@ -91,11 +91,14 @@ public class PolicyRemoval {
     }
 
     /** Stops; what is not done by then is found by {@link #lookBack}. */
-    synchronized void stop() {
-        if (executor != null) {
-            executor.shutdownNow();
+    void stop() {
+        ScheduledThreadPoolExecutor running;
+        synchronized (this) {
+            running = executor;
             executor = null;
         }
+        // Outside the lock, which the tasks need to schedule their retries.
+        BackgroundTasks.end(running);
     }
 
     private void changed(HasMetadata object, boolean gone) {

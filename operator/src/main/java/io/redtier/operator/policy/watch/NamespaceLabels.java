@@ -54,6 +54,9 @@ final class NamespaceLabels {
 
     /** {@return null for what may be known a moment later} */
     private Map<String, String> read(String name) {
+        if (scope.namespaces().isHidden(name)) {
+            return null;
+        }
         try {
             return labels(client.namespaces().withName(name).get());
         } catch (KubernetesClientException e) {

@@ -11,6 +11,7 @@ import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.externalredis.ExternalAccess;
+import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishedObjects;
@@ -26,6 +27,7 @@ import io.redtier.operator.policy.watch.PublishedDocuments.Recalled;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -72,9 +74,14 @@ public class PolicyWatch {
     private volatile BiConsumer<HasMetadata, Boolean> policyMetrics = (policy, gone) -> {};
 
     public PolicyWatch(KubernetesClient client, PolicySettings settings, OperatorConfig operator) {
+        this(client, settings, new WatchedNamespaces(operator));
+    }
+
+    @Inject
+    public PolicyWatch(KubernetesClient client, PolicySettings settings, WatchedNamespaces namespaces) {
         this.client = client;
         this.settings = settings;
-        this.scope = new WatchScope(operator.watchNamespaces().orElse(List.of()));
+        this.scope = new WatchScope(namespaces);
         this.namespaceLabels = new NamespaceLabels(client, scope);
         this.installation = new Installation(client, scope.isEverywhere());
         this.workloads = new Workloads(client, scope, affectedPolicies::tell);
@@ -163,7 +170,13 @@ public class PolicyWatch {
                         PublishedDocuments.load(workload, this)
                                 .map(Recalled::claims)
                                 .orElse(Set.of())));
+        userSecrets.claims(this::isHidden).forEach(keyPrefixOwnership::recall);
         complete = true;
+    }
+
+    /** Whether a workload is in a watched namespace that is inaccessible, so that its policies are unknown. */
+    public boolean isHidden(Workload workload) {
+        return scope.namespaces().isHidden(workload.namespace());
     }
 
     /** Whether it watches, and all objects are known. */

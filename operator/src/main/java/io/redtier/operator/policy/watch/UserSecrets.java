@@ -3,13 +3,18 @@ package io.redtier.operator.policy.watch;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.operator.acl.UserRemoval;
 import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyClaim;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +60,30 @@ public final class UserSecrets {
                         secret -> UserSecret.clusterOf(secret)
                                 .map(name -> new ClusterId(secret.getMetadata().getNamespace(), name))
                                 .stream())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * The key prefixes that the users of some workloads may access. For a workload whose document cannot be read, this is
+     * the only record of its keys. It does not name the policy, so the workload stands in for it.
+     */
+    Map<Workload, Set<KeyClaim>> claims(Predicate<Workload> selected) {
+        Map<Workload, Set<KeyClaim>> claims = new HashMap<>();
+        secrets.all().filter(secret -> UserSecret.leave(secret).isEmpty()).forEach(secret -> UserSecret.workloadOf(
+                        secret)
+                .filter(selected)
+                .ifPresent(workload ->
+                        claims.computeIfAbsent(workload, any -> new HashSet<>()).addAll(claims(secret, workload))));
+        return claims;
+    }
+
+    private static Set<KeyClaim> claims(Secret secret, Workload workload) {
+        String holder = workload.namespace() + "/" + workload.name();
+        return UserSecret.clusterOf(secret).stream()
+                .map(name -> new ClusterId(secret.getMetadata().getNamespace(), name))
+                .flatMap(cluster -> UserSecret.read(secret).stream()
+                        .flatMap(user -> WorkloadUser.prefixes(user.rules()).stream())
+                        .map(prefix -> new KeyClaim(holder, cluster, prefix)))
                 .collect(Collectors.toSet());
     }
 

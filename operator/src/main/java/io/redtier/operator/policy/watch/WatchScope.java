@@ -3,23 +3,16 @@ package io.redtier.operator.policy.watch;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redtier.operator.namespaces.WatchedNamespaces;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * Where the operator looks for objects.
- *
- * @param namespaces none: in all
- */
-record WatchScope(List<String> namespaces) {
-
-    WatchScope {
-        namespaces = List.copyOf(namespaces);
-    }
+/** Where the operator looks for objects. */
+record WatchScope(WatchedNamespaces namespaces) {
 
     boolean isEverywhere() {
-        return namespaces.isEmpty();
+        return namespaces.isEverywhere();
     }
 
     /** All objects of a kind there, by one request or by one for each namespace. */
@@ -32,7 +25,7 @@ record WatchScope(List<String> namespaces) {
             MixedOperation<T, L, R> kind, UnaryOperator<FilterWatchListDeletable<T, L, R>> selection) {
         Stream<FilterWatchListDeletable<T, L, R>> places = isEverywhere()
                 ? Stream.of(kind.inAnyNamespace())
-                : namespaces.stream().map(kind::inNamespace);
+                : namespaces.active().stream().map(kind::inNamespace);
         return places.map(selection).toList();
     }
 }
