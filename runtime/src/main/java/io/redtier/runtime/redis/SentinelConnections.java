@@ -1,12 +1,16 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.thread.DaemonThreads;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.providers.SentineledConnectionProvider;
 import redis.clients.jedis.util.Delay;
 
@@ -29,6 +33,11 @@ final class SentinelConnections extends SentineledConnectionProvider {
     }
 
     @Override
+    protected SentinelConnectionFactory defaultSentinelConnectionFactory() {
+        return QuietSentinel::new;
+    }
+
+    @Override
     public void close() {
         super.close();
         List<SentinelListener> listeners = List.copyOf(sentinelListeners);
@@ -44,6 +53,28 @@ final class SentinelConnections extends SentineledConnectionProvider {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * A sentinel sends nothing between failovers, so its subscription times out regularly. Jedis would log that as a lost
+     * connection. When the subscription returns normally instead, Jedis reconnects at once and asks for the primary
+     * again, which fails and is logged if the sentinel is really gone.
+     */
+    private static final class QuietSentinel extends Jedis {
+        QuietSentinel(HostAndPort address, JedisClientConfig config) {
+            super(address, config);
+        }
+
+        @Override
+        public void subscribe(JedisPubSub subscription, String... channels) {
+            try {
+                super.subscribe(subscription, channels);
+            } catch (JedisConnectionException e) {
+                if (!(e.getCause() instanceof SocketTimeoutException)) {
+                    throw e;
+                }
+            }
         }
     }
 }

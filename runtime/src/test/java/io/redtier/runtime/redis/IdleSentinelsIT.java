@@ -1,0 +1,69 @@
+package io.redtier.runtime.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.testing.RedisServers;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.util.Delay;
+
+class IdleSentinelsIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @Test
+    @Timeout(180)
+    void aSilentSentinelIsNotLoggedButALostOneIs() throws IOException {
+        JedisClientConfig config = DefaultJedisClientConfig.builder()
+                .resp2()
+                .timeoutMillis(20_000)
+                .blockingSocketTimeoutMillis(200)
+                .build();
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream stderr = System.err;
+        try (RedisServers servers = new RedisServers()) {
+            RedisServers.Server primary = servers.primary();
+            RedisServers.Server sentinel = servers.sentinels("shop", primary, 0).get(0);
+            String lost = "Lost connection to Sentinel " + sentinel.address();
+            System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+            try (SentinelConnections connections = new SentinelConnections(
+                    "shop",
+                    config,
+                    new ConnectionPoolConfig(),
+                    Set.of(HostAndPort.from(sentinel.address())),
+                    config,
+                    Delay.constant(Duration.ofMillis(100)))) {
+                Set<String> subscribers = new HashSet<>();
+                await("the subscription is renewed twice").atMost(PATIENCE).until(() -> {
+                    try (Jedis redis = sentinel.connect()) {
+                        redis.clientList()
+                                .lines()
+                                .filter(client -> client.contains(" sub=1 "))
+                                .forEach(client -> subscribers.add(client.substring(0, client.indexOf(' '))));
+                    }
+                    return subscribers.size() >= 3;
+                });
+                assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain(lost);
+                assertThat(connections.getCurrentMaster()).hasToString(primary.address());
+
+                sentinel.kill();
+                await("the loss is logged").atMost(PATIENCE).until(() -> log.toString(StandardCharsets.UTF_8)
+                        .contains(lost));
+            }
+        } finally {
+            System.setErr(stderr);
+        }
+    }
+}
