@@ -74,6 +74,8 @@ class ChartLifeIT {
                 .filteredOn(access -> access.user().equals("system:serviceaccount:redtier-system:some"))
                 .isNotEmpty()
                 .allMatch(access -> List.of("shop", "redtier-system").contains(access.namespace())
+                        // Questions about its own permissions, which every ServiceAccount may ask.
+                        || access.resource().startsWith("selfsubject")
                         // One namespace by its name, which a Role can allow, and nodes, without which it goes on.
                         || (access.verb().equals("get")
                                 && List.of("namespaces", "nodes").contains(access.resource())));

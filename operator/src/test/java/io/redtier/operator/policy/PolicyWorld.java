@@ -19,6 +19,7 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
+import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.instances.InstanceReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
@@ -69,6 +70,8 @@ public final class PolicyWorld implements AutoCloseable {
     private final KubernetesClient client;
     private final RecordingClient operatorClient;
     private final Map<String, Integer> publications = new ConcurrentHashMap<>();
+    private WatchedNamespaces namespaces =
+            new WatchedNamespaces(Settings.with(Map.of()).operator());
     private Operator operator;
     private SidecarEvictions evictions;
     private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -99,7 +102,7 @@ public final class PolicyWorld implements AutoCloseable {
                 "redtier.policy.namespace-policies", Integer.toString(MOST_POLICIES),
                 "redtier.policy.namespace-reports", Integer.toString(MOST_OF_REPORTS)));
         Clock clock = Clock.systemUTC();
-        PolicyWatch watch = new PolicyWatch(kubernetes, settings.policy(), settings.operator());
+        PolicyWatch watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
         PolicyReporter reporter =
                 new PolicyReporter(new EventRecorder(kubernetes, clock, settings.operator()), metrics, watch);
         RedisDocuments documents = new RedisDocuments(settings.operator());
@@ -143,6 +146,16 @@ public final class PolicyWorld implements AutoCloseable {
         operator.stop();
         meanwhile.run();
         operator = start(operatorClient.client());
+    }
+
+    /** Another operator takes over, with these {@code watchNamespaces}, of which it can access only some. */
+    void restartOperator(List<String> watched, List<String> accessible) {
+        restartOperator(() -> {
+            namespaces =
+                    new WatchedNamespaces(Settings.with(Map.of("redtier.watch-namespaces", String.join(",", watched)))
+                            .operator());
+            namespaces.activate(accessible);
+        });
     }
 
     public KubernetesClient client() {
