@@ -125,7 +125,7 @@ public class OrphanedUsers {
         Duration least = moved ? settings.moveGrace() : settings.verifyEvery();
         Duration most = moved ? settings.moveGraceMax() : settings.userGrace();
         // The labels of an inaccessible namespace are unknown, not absent.
-        if (!watch.isHidden(user.workload()) && !isAdmitted(user)) {
+        if (!watch.isHidden(user.workload().namespace()) && !isAdmitted(user)) {
             publisher.removeUser(user);
         } else if (removal.isOverdue(now, most)) {
             reporter.userTaken(user, most);

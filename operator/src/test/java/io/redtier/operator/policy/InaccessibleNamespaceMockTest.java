@@ -38,8 +38,8 @@ class InaccessibleNamespaceMockTest {
 
             assertThat(world.condition("taker", "catalog", "Accepted", "Conflicted"))
                     .contains("overlaps a prefix of another namespace");
-            assertThat(world.condition("guest", "catalog", "Enforced", "NotAccepted"))
-                    .startsWith("an earlier version of this policy is in effect");
+            assertThat(world.condition("guest", "catalog", "Enforced", "ClusterNotReady"))
+                    .contains("its namespace does not exist, or the operator may not watch it");
             assertThat(world.document("guest")).isEqualTo(guest);
             assertThat(binding(world, "guest")).isEqualTo(credentials);
             assertThat(users(world, "shop")).containsExactly("redtier-app.hidden.deployment.catalog");

@@ -73,7 +73,12 @@ public final class ClusterEndpoints {
                     .map(ClusterObject::object)
                     .orElse(null);
             if (cluster == null) {
-                known.problems().put(id, "it does not exist");
+                known.problems()
+                        .put(
+                                id,
+                                watch.isHidden(id.namespace())
+                                        ? "its namespace does not exist, or the operator may not watch it"
+                                        : "it does not exist");
             } else if (cluster instanceof ExternalRedis external) {
                 ExternalEndpoints.find(external, watch.access(external), known);
             } else {

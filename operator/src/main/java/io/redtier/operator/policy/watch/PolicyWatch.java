@@ -170,13 +170,13 @@ public class PolicyWatch {
                         PublishedDocuments.load(workload, this)
                                 .map(Recalled::claims)
                                 .orElse(Set.of())));
-        userSecrets.claims(this::isHidden).forEach(keyPrefixOwnership::recall);
+        userSecrets.claims(workload -> isHidden(workload.namespace())).forEach(keyPrefixOwnership::recall);
         complete = true;
     }
 
-    /** Whether a workload is in a watched namespace that is inaccessible, so that its policies are unknown. */
-    public boolean isHidden(Workload workload) {
-        return scope.namespaces().isHidden(workload.namespace());
+    /** Whether a watched namespace is inaccessible, so that its objects are unknown. */
+    public boolean isHidden(String namespace) {
+        return scope.namespaces().isHidden(namespace);
     }
 
     /** Whether it watches, and all objects are known. */
