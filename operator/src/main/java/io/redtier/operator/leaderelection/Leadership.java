@@ -58,6 +58,11 @@ public class Leadership {
     }
 
     void start(@Observes StartupEvent event) {
+        // Without this thread the operator would renew the Lease and stay ready, but never act.
+        thread.setUncaughtExceptionHandler((failed, error) -> {
+            LOG.error("This operator cannot run its controllers and exits so that Kubernetes restarts it", error);
+            Runtime.getRuntime().halt(1);
+        });
         namespaces.start();
         if (settings.namespace().isEmpty()) {
             namespaces.select();
