@@ -1,0 +1,41 @@
+package io.redtier.operator.rediscluster.sizing;
+
+import io.redtier.crds.rediscluster.PersistenceMode;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+
+/**
+ * The thresholds for {@code maxmemory} in relation to the container's memory limit. Redis forks to write a snapshot,
+ * to rewrite its append-only file and to synchronize a replica. Every page that changes during a fork exists twice.
+ *
+ * @param percent the highest safe {@code maxmemory}, in percent of the limit
+ */
+public record MemoryAdvice(int percent) {
+
+    private static final MemoryAdvice WITH_FORKS = new MemoryAdvice(50);
+    private static final MemoryAdvice WITHOUT_FORKS = new MemoryAdvice(75);
+
+    private static final long MEBIBYTE = 1 << 20;
+
+    /** The least room above {@code maxmemory} in a recommended limit: for the process, its probes and its clients. */
+    private static final long MIN_HEADROOM = 64 * MEBIBYTE;
+
+    public static MemoryAdvice of(RedisCluster cluster) {
+        boolean forks = cluster.getSpec().getPersistence().getMode() != PersistenceMode.None
+                || ClusterSpec.hasSentinels(cluster)
+                || cluster.getSpec().getReplicas() != null && cluster.getSpec().getReplicas() > 0
+                || cluster.getSpec().getBackup() != null;
+        return forks ? WITH_FORKS : WITHOUT_FORKS;
+    }
+
+    /** Returns whether {@code maxMemory} leaves enough room below {@code limit}; both in bytes. */
+    boolean isSafe(long maxMemory, long limit) {
+        return maxMemory * 100 <= limit * percent;
+    }
+
+    /** Returns the recommended limit for {@code maxMemory}, in bytes and rounded up to whole mebibytes. */
+    public long limitFor(long maxMemory) {
+        long bytes = Math.max((maxMemory * 100 + percent - 1) / percent, maxMemory + MIN_HEADROOM);
+        return (bytes + MEBIBYTE - 1) / MEBIBYTE * MEBIBYTE;
+    }
+}
