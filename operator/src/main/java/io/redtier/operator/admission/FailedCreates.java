@@ -52,13 +52,9 @@ public final class FailedCreates {
                     client.v1()
                             .events()
                             .inNamespace(owner.getMetadata().getNamespace())
-                            .withField("involvedObject.name", owner.getMetadata().getName())
+                            .withField("involvedObject.uid", owner.getMetadata().getUid())
                             .list()
-                            .getItems()
-                            .stream()
-                            .filter(event -> Objects.equals(
-                                    event.getInvolvedObject().getUid(), owner.getMetadata().getUid()))
-                            .toList(),
+                            .getItems(),
                     mention);
         } catch (KubernetesClientException e) {
             LOG.debugf(e, "The Events of %s %s cannot be listed", owner.getKind(), owner.getMetadata().getName());
