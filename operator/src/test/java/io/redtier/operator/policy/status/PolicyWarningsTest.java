@@ -35,8 +35,9 @@ class PolicyWarningsTest {
                     assertThat(condition.type()).isEqualTo("PathsNeverMatch");
                     assertThat(condition.message())
                             .startsWith(
-                                    "spec.limits.a.when.paths: \"/api/.*\" matches no usual path; write \"/api/**\";"
-                                            + " spec.limits.a.when.paths: \"/users/:id\" matches no usual path; write \"/users/*\"")
+                                    "spec.limits.a.when.paths: \"/api/.*\" is unlikely to match any request path; use"
+                                            + " \"/api/**\"; spec.limits.a.when.paths: \"/users/:id\" is unlikely to match any request"
+                                            + " path; use \"/users/*\"")
                             .doesNotContain("dots", "/orders");
                 });
         Policy caches = PolicyReader.read(Serialization.unmarshal("""
@@ -51,7 +52,8 @@ class PolicyWarningsTest {
                 .singleElement()
                 .extracting(StatusCondition::message)
                 .asString()
-                .startsWith("spec.caches.pages.http.paths: \"/search?q=*\" matches no usual path; write \"/search\"");
+                .startsWith("spec.caches.pages.http.paths: \"/search?q=*\" is unlikely to match any request path;"
+                        + " use \"/search\"");
     }
 
     @Test
@@ -63,7 +65,7 @@ class PolicyWarningsTest {
                 .satisfies(condition -> {
                     assertThat(condition.type()).isEqualTo("DoubtfulValues");
                     assertThat(condition.message())
-                            .startsWith("spec.limits.a.rate.window: write a duration of at least 100ms");
+                            .startsWith("spec.limits.a.rate.window: use a duration of at least 100ms");
                 });
     }
 
