@@ -146,3 +146,11 @@ spec: {clusterRef: {name: $1}}
 YAML
   did "RedisBackup $2 is verified" k wait --for=condition=Verified "rbak/$2" --timeout 5m
 }
+
+has_reason() { [ "$(condition "$1" "$2" reason)" = "$3" ]; }
+
+# await_condition OBJECT TYPE REASON PATTERN: waits for the reason, and matches the message.
+await_condition() {
+  until_true 90 has_reason "$@" || untrue "$2 of $1 does not have the reason $3: $(field "$1" .status.conditions)"
+  expect_like "$2 of $1 ($TOOK_MS ms)" "$(condition "$1" "$2" message)" "$4"
+}

@@ -52,10 +52,15 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
-  # What a namespace gives to containers that ask for nothing, which new Redis pods leave as it is.
+  # Default resources are fitted to these, and a pod is deleted only if its replacement fits.
   - apiGroups: [""]
-    resources: [limitranges]
+    resources: [limitranges, resourcequotas]
     verbs: [list]
+  # Only for dry runs of a replacement pod; RBAC has no separate verb for them. The operator can already start any pod
+  # through a StatefulSet.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [create]
   # Whether a ServiceAccount allows spec.podTemplate of RedisClusters to name it.
   - apiGroups: [""]
     resources: [serviceaccounts]
@@ -76,9 +81,10 @@ rules:
   - apiGroups: [apps]
     resources: [deployments, daemonsets]
     verbs: [get, list, watch]
+  # The operator's own Events, and those in which StatefulSets and Jobs report a rejected pod.
   - apiGroups: [""]
     resources: [events]
-    verbs: [get, create, patch]
+    verbs: [get, list, create, patch]
 {{- end }}
 
 {{/* What it does in the cluster, if it looks after all namespaces. */}}

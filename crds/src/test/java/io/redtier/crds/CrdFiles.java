@@ -90,7 +90,8 @@ final class CrdFiles {
             definition.getSpec().getVersions().forEach(version -> version.getAdditionalPrinterColumns()
                     .sort(Comparator.comparingInt(
                             (CustomResourceColumnDefinition c) -> declared.indexOf(c.getName()))));
-            return definition;
+            definition.getSpec().getVersions().forEach(version -> QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema()));
+return definition;
         }
     }
 }

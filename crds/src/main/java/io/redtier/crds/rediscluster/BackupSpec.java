@@ -1,5 +1,7 @@
 package io.redtier.crds.rediscluster;
 
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
@@ -58,4 +60,14 @@ public class BackupSpec {
     @JsonPropertyDescription("Whether scheduled backups are suspended. Default: false.")
     @Default("false")
     private Boolean suspend;
+
+    @JsonPropertyDescription("CPU and memory of the container that stores a backup. Default: requests of 50m CPU and 128Mi, and a limit of 512Mi."
+ + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
+    @SchemaFrom(type = ContainerResourcesSchema.class)
+    private ResourceRequirements resources;
+
+    @JsonPropertyDescription("CPU and memory of the container that verifies a backup by loading one shard at a time."
+ + " Default: the resources of a Redis container.")
+    @SchemaFrom(type = ContainerResourcesSchema.class)
+    private ResourceRequirements verifyResources;
 }

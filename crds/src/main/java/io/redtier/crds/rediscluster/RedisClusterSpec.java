@@ -171,7 +171,7 @@ public class RedisClusterSpec {
 
     @JsonPropertyDescription(
             "CPU and memory requests and limits of each Redis container. Default: requests of 100m CPU and enough "
-                    + "memory for maxMemory, and no limits.")
+                    + "memory for maxMemory, and no limits unless a LimitRange or ResourceQuota requires them.")
     @SchemaFrom(type = ResourcesSchema.class)
     private ResourceRequirements resources;
 

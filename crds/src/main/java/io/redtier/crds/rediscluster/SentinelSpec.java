@@ -1,5 +1,7 @@
 package io.redtier.crds.rediscluster;
 
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
@@ -68,4 +70,9 @@ public class SentinelSpec {
     @Max(16)
     @Default("1")
     private Integer parallelSyncs;
+
+    @JsonPropertyDescription("CPU and memory of each sentinel. Default: requests of 20m CPU and 32Mi, and a limit of 128Mi."
+ + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
+    @SchemaFrom(type = ContainerResourcesSchema.class)
+    private ResourceRequirements resources;
 }

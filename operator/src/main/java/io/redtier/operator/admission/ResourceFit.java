@@ -27,8 +27,9 @@ public record ResourceFit(NamespaceLimits namespace, ResourceRequirements given,
         return new ResourceRequirementsBuilder()
                 .addToRequests(Amounts.CPU, new Quantity(cpuRequest))
                 .addToRequests(Amounts.MEMORY, new Quantity(memoryRequest))
-                .addToLimits(Amounts.CPU, new Quantity(cpuLimit))
+                // The order of the entries is part of the hash of existing pod templates.
                 .addToLimits(Amounts.MEMORY, new Quantity(memoryLimit))
+                .addToLimits(Amounts.CPU, new Quantity(cpuLimit))
                 .build();
     }
 

@@ -1,5 +1,11 @@
 package io.redtier.operator.backup;
 
+import java.math.BigDecimal;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.Amounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -49,18 +55,23 @@ final class BackupContainer {
     /** What data pods have and this needs, too. */
     private static final Set<String> FILES = Set.of("auth", TlsPods.VOLUME);
 
-    private final RedisCluster cluster;
+    private static final ResourceRequirements FALLBACK = ResourceFit.fallback("50m", "1", "128Mi", "512Mi");
+private static final long MAX_HEAP_MEBIBYTES = 320;
+
+private final RedisCluster cluster;
     private final PodSpec dataPod;
     private final BackupDestination destination;
     private final InjectionSettings settings;
+private final NamespaceLimits limits;
 
     /** @param redis the StatefulSet of the data pods */
     BackupContainer(
-            RedisCluster cluster, StatefulSet redis, BackupDestination destination, InjectionSettings settings) {
+            RedisCluster cluster, StatefulSet redis, BackupDestination destination, InjectionSettings settings, NamespaceLimits limits) {
         this.cluster = cluster;
         this.dataPod = redis.getSpec().getTemplate().getSpec();
         this.destination = destination;
         this.settings = settings;
+this.limits = limits.forPod(dataPod);
     }
 
     /** A pod that has all volumes which its containers name. */
@@ -116,8 +127,10 @@ final class BackupContainer {
      *
      * @param command what it is to do
      * @param more what it is told beside where backups are
+     * @param given the resources that the spec sets; may be null
      */
-    Container container(String command, Map<String, Object> more) {
+Container container(String command, Map<String, Object> more, ResourceRequirements given) {
+ResourceRequirements resources = fit(given == null ? new ResourceRequirementsBuilder(FALLBACK).removeFromLimits(Amounts.CPU).build() : given, given, FALLBACK);
         Map<String, Object> configuration = new LinkedHashMap<>();
         configuration.put("destination", storage());
         configuration.putAll(more);
@@ -134,18 +147,26 @@ final class BackupContainer {
                         volume.getName().equals(STORAGE) ? null : Boolean.TRUE)));
         return SidecarImage.container(command, settings)
                 .withCommand(
-                        "java", "-Xmx320m", "-Xss512k", "-XX:+UseSerialGC", "-jar", "/deployments/sidecar.jar", command)
+                        "java", "-Xmx" + heapMebibytes(resources) + "m", "-Xss512k", "-XX:+UseSerialGC", "-jar", "/deployments/sidecar.jar", command)
                 .withEnv(environment(Serialization.asJson(configuration)))
                 .withVolumeMounts(mounts)
-                .withNewResources()
-                .addToRequests("cpu", new Quantity("50m"))
-                .addToRequests("memory", new Quantity("128Mi"))
-                .addToLimits("memory", new Quantity("512Mi"))
-                .endResources()
+                .withResources(resources)
                 .build();
     }
 
-    private boolean hasTls() {
+    /** Fits the resources of a container of this pod to the namespace; see {@link ResourceFit}. */
+ResourceRequirements fit(ResourceRequirements current, ResourceRequirements given, ResourceRequirements fallback) {
+return new ResourceFit(limits, given, fallback).apply(current);
+}
+
+/** The JVM needs the remaining three eighths of the limit outside its heap. */
+private static long heapMebibytes(ResourceRequirements resources) {
+return Amounts.limit(resources, Amounts.MEMORY).map(BigDecimal::longValue)
+.map(bytes -> Math.min(MAX_HEAP_MEBIBYTES, (bytes >> 20) * 5 / 8))
+.orElse(MAX_HEAP_MEBIBYTES);
+}
+
+private boolean hasTls() {
         return ClusterSpec.servesTls(cluster)
                 && redis().getVolumeMounts().stream()
                         .anyMatch(mount -> mount.getMountPath().equals(TlsDirectives.DIRECTORY));

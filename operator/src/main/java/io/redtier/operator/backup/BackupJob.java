@@ -1,5 +1,8 @@
 package io.redtier.operator.backup;
 
+import io.redtier.crds.rediscluster.BackupSpec;
+import io.redtier.operator.rediscluster.resources.DefaultRequests;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -65,8 +68,8 @@ public final class BackupJob {
 
     /** @param redis the StatefulSet of the data pods */
     public static Job desired(
-            RedisBackup backup, RedisCluster cluster, StatefulSet redis, Order order, InjectionSettings settings) {
-        BackupContainer tool = new BackupContainer(cluster, redis, order.destination(), settings);
+            RedisBackup backup, RedisCluster cluster, StatefulSet redis, Order order, InjectionSettings settings, NamespaceLimits limits) {
+        BackupContainer tool = new BackupContainer(cluster, redis, order.destination(), settings, limits);
         // The RedisCluster's network policy is theirs, too.
         Map<String, String> labels =
                 new TreeMap<>(Labels.managed(cluster.getMetadata().getName()));
@@ -96,7 +99,7 @@ public final class BackupJob {
                 .withLabels(labels)
                 .endMetadata()
                 .withNewSpecLike(tool.pod(
-                        verify(tool.redis(), order.sources().size(), NodeMemoryLimit.recentPeak(cluster)),
+                        verify(tool.redis(), order.sources().size(), verifyResources(tool, cluster)),
                         store(tool, cluster, order)))
                 .withRestartPolicy("Never")
                 .endSpec()
@@ -130,7 +133,7 @@ public final class BackupJob {
                         })
                         .toList());
         configuration.put("expired", order.expired());
-        return tool.container(CONTAINER, configuration);
+        return tool.container(CONTAINER, configuration, spec(cluster).map(BackupSpec::getResources).orElse(null));
     }
 
     /** Returns the resources of a data pod with disk space for one snapshot, which is rarely larger than its data in memory. */
@@ -152,8 +155,18 @@ public final class BackupJob {
         return (limit.compareTo(room) < 0 ? resources.addToLimits(DISK, room) : resources).build();
     }
 
-    /** @param dataBytes of the largest shard; empty if that is unknown */
-    private static Container verify(Container redis, int shards, Optional<Long> dataBytes) {
+    private static Optional<BackupSpec> spec(RedisCluster cluster) {
+return Optional.ofNullable(cluster.getSpec().getBackup());
+}
+
+private static ResourceRequirements verifyResources(BackupContainer tool, RedisCluster cluster) {
+Optional<ResourceRequirements> given = spec(cluster).map(BackupSpec::getVerifyResources);
+ResourceRequirements base = given.orElse(tool.redis().getResources());
+return tool.fit(NodeMemoryLimit.recentPeak(cluster).map(bytes -> withRoomFor(bytes, base)).orElse(base),
+given.orElse(cluster.getSpec().getResources()), DefaultRequests.fallback(cluster));
+}
+
+private static Container verify(Container redis, int shards, ResourceRequirements resources) {
         // Figures of the container called redis are not to be had here.
         List<EnvVar> environment = new ArrayList<>(redis.getEnv().stream()
                 .filter(variable -> variable.getValueFrom() == null
@@ -170,9 +183,7 @@ public final class BackupJob {
                 .withRestartPolicy("Always") // a sidecar, which ends with the other one
                 .withCommand(PodSpecs.script("verify-backup.sh"))
                 .withEnv(environment)
-                .withResources(dataBytes
-                        .map(bytes -> withRoomFor(bytes, redis.getResources()))
-                        .orElse(redis.getResources()))
+                .withResources(resources)
                 .withPorts()
                 .withLifecycle(null)
                 .withReadinessProbe(null)

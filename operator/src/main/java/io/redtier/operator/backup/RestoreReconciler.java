@@ -3,6 +3,8 @@ package io.redtier.operator.backup;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
+import io.redtier.operator.admission.FailedCreates;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -135,15 +137,10 @@ public final class RestoreReconciler {
     private Optional<String> deploy(RedisCluster cluster, StatefulSet redis, Source source, KubernetesClient client) {
         try {
             Deployment store = client.resource(
-                            RestoreServer.deployment(cluster, redis, source.destination(), source.path(), settings))
+                            RestoreServer.deployment(cluster, redis, source.destination(), source.path(), settings, NamespaceLimits.read(client, cluster.getMetadata().getNamespace())))
                     .forceConflicts()
                     .serverSideApply();
-            return Stream.ofNullable(store.getStatus())
-                    .flatMap(status -> Stream.ofNullable(status.getConditions()).flatMap(List::stream))
-                    .filter(condition ->
-                            "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
-                    .map(DeploymentCondition::getMessage)
-                    .findFirst();
+            return FailedCreates.of(store);
         } catch (KubernetesClientException e) {
             if (!ServerRefusal.is(e)) {
                 throw e;

@@ -1,5 +1,7 @@
 package io.redtier.operator.backup;
 
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -43,8 +45,9 @@ public final class RestoreServer {
             StatefulSet redis,
             BackupDestination destination,
             String path,
-            InjectionSettings settings) {
-        BackupContainer tool = new BackupContainer(cluster, redis, destination, settings);
+            InjectionSettings settings, NamespaceLimits limits) {
+ResourceRequirements given = cluster.getSpec().getRestoreFrom().getResources();
+        BackupContainer tool = new BackupContainer(cluster, redis, destination, settings, limits);
         Map<String, Object> configuration = Map.of("path", path);
         return new DeploymentBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.restore(cluster), COMPONENT))
@@ -63,7 +66,7 @@ public final class RestoreServer {
                 .withNewMetadata()
                 .withLabels(labels(cluster))
                 .endMetadata()
-                .withSpec(tool.pod(tool.container(INSPECTION, configuration), tool.container(CONTAINER, configuration)))
+                .withSpec(tool.pod(tool.container(INSPECTION, configuration, given), tool.container(CONTAINER, configuration, given)))
                 .endTemplate()
                 .endSpec()
                 .build();

@@ -1,5 +1,13 @@
 package io.redtier.operator.rediscluster;
 
+import java.util.List;
+import java.time.Clock;
+import io.redtier.operator.admission.PodAdmission;
+import io.redtier.operator.connection.PodOwnership;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -34,6 +42,8 @@ final class AccessStep {
     private final ReferencedSecrets secrets;
     private final CertificateObservation certificates;
     private final PodMonitors monitors;
+private final RejectedPods rejected;
+private final Clock clock;
 
     private final Duration fileRefresh;
 
@@ -42,13 +52,15 @@ final class AccessStep {
             LongScripts scripts,
             ReferencedSecrets secrets,
             CertificateObservation certificates,
-            PodMonitors monitors,
+            PodMonitors monitors, RejectedPods rejected, Clock clock,
             Duration fileRefresh) {
         this.users = users;
         this.scripts = scripts;
         this.secrets = secrets;
         this.certificates = certificates;
         this.monitors = monitors;
+this.rejected = rejected;
+this.clock = clock;
 
         this.fileRefresh = fileRefresh;
     }
@@ -79,7 +91,7 @@ final class AccessStep {
                                 NodeSpread.condition(cluster, observed.pods()),
                                 MaintenanceStep.condition(
                                         cluster, window, state.observation().deferred()),
-                                metrics(cluster, context))
+                                metrics(cluster, context), memory(cluster, context))
                         .flatMap(Optional::stream)
                         .toList(),
                 secrets,
@@ -90,10 +102,20 @@ final class AccessStep {
     }
 
     private Optional<StatusCondition> metrics(RedisCluster cluster, Context<RedisCluster> context) {
-        return ExporterCondition.of(
+        Optional<StatusCondition> exported = ExporterCondition.of(
                 cluster,
                 context.getSecondaryResources(StatefulSet.class),
                 context.getSecondaryResources(Pod.class),
                 ClusterSpec.isPaused(cluster) ? Optional.empty() : monitors.apply(cluster, context.getClient()));
+return exported.map(condition -> rejected.of(cluster, context).stream()
+.filter(rejection -> rejection.setName().equals(ClusterNames.exporter(cluster)))
+.map(rejection -> StatusCondition.isFalse(ExporterCondition.TYPE, PodAdmission.REJECTED, rejection.describe(cluster)))
+.findFirst()
+.orElse(condition));
     }
+
+private Optional<StatusCondition> memory(RedisCluster cluster, Context<RedisCluster> context) {
+List<StatefulSet> owned = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
+return MemoryCondition.of(cluster, PodOwnership.pods(owned, context.getSecondaryResources(Pod.class)), clock.instant());
+}
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -223,19 +224,20 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.observation = new ObservationStep(
                 observer, execution, secrets, podTemplates, users, certificates, peaks, clock, settings.fileRefresh());
         this.config = new ConfigStep(liveConfig, observation, ImageSource.of(operator));
-        this.resources = new ResourceStep(memory, clock, settings.progressDeadline());
+        RejectedPods rejected = new RejectedPods(memory, clock);
+this.resources = new ResourceStep(memory, rejected, clock, settings.progressDeadline());
         PodMonitors monitors = new PodMonitors(memory, operator.monitoring().labelMap(), clock, settings.usersResync());
         this.access = new AccessStep(
                 users,
                 scripts,
                 secrets,
                 new CertificateObservation(certificates, served, loaded, clock),
-                monitors,
+                monitors, rejected, clock,
                 settings.fileRefresh());
         this.backups = new BackupStep(memory, images, clock);
         this.autoscaling = new AutoscalingStep(memory, clock, peaks);
         this.upgrades = new MinorUpgradeStep(clock, operator.lease().namespace());
-        this.rollout = new RolloutStep(memory, clock, settings.progressDeadline());
+        this.rollout = new RolloutStep(memory, rejected, clock, settings.progressDeadline());
         this.plan = new PlanStep(execution, report);
         this.sentinels = new SentinelEventSource(connections, new PromotionLabels(observer, execution), deleted -> {
             memory.drop(deleted.getMetadata().getUid());

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -39,9 +40,11 @@ public final class ResourceStep {
     private final VolumeAnnotations notes;
     private final LoadingPods loads;
     private final AppliedInputs applied;
+private final RejectedPods rejected;
 
     /** @param progressDeadline how long the first pod of a newer template may take to become ready */
-    ResourceStep(ClusterMemory memory, Clock clock, Duration progressDeadline) {
+    ResourceStep(ClusterMemory memory, RejectedPods rejected, Clock clock, Duration progressDeadline) {
+this.rejected = rejected;
         this.clock = clock;
         this.progressDeadline = progressDeadline;
         this.volumes = new VolumeExpansion(memory, clock);
@@ -96,13 +99,14 @@ public final class ResourceStep {
     }
 
     private RolloutProgress progress(RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {
-        return Rollout.of(cluster, context)
-                .rollingUpdate()
+        Rollout rollout = Rollout.of(cluster, context);
+RolloutProgress progress = rollout.rollingUpdate()
                 .progress(
                         nodes.primaries(),
                         loads.with(cluster.getMetadata().getUid(), nodes.loading(), progressDeadline),
                         progressDeadline,
                         clock.instant());
+return new RolloutProgress(progress.failure().or(() -> rollout.failure(rejected.of(cluster, context), nodes.primaries())), progress.complete());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.redtier.operator.webhook;
 
+import java.util.Optional;
+import io.redtier.operator.admission.NamespaceLimits;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,7 +39,7 @@ public class AdmissionReviews {
      * @param mayDeny whether a pod that requires its sidecar is denied if it can't have it
      * @throws JsonProcessingException if it is no JSON object with a request
      */
-    public String answer(String review, boolean mayDeny) throws JsonProcessingException {
+    public String answer(String review, boolean mayDeny, NamespaceLimits limits) throws JsonProcessingException {
         JsonNode request = JSON.readTree(review).path("request");
         ObjectNode answer =
                 JSON.createObjectNode().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
@@ -45,7 +47,7 @@ public class AdmissionReviews {
                 .put("uid", request.path("uid").asText())
                 .put("allowed", true);
         try {
-            inject(request, response, mayDeny);
+            inject(request, response, mayDeny, limits);
         } catch (JsonProcessingException | RuntimeException e) {
             LOG.errorf(
                     e,
@@ -63,14 +65,20 @@ public class AdmissionReviews {
         return answer.toString();
     }
 
-    private void inject(JsonNode request, ObjectNode response, boolean mayDeny) throws JsonProcessingException {
+    /** Returns the namespace whose limits apply to the reviewed pod; empty for the operator's self-test. */
+static Optional<String> namespace(String review) throws JsonProcessingException {
+JsonNode request = JSON.readTree(review).path("request");
+return Optional.of(request.path("namespace").asText())
+.filter(name -> !name.isEmpty() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
+}
+
+private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits) throws JsonProcessingException {
         Pod asked = serialization.unmarshal(request.path("object").toString(), Pod.class);
         // Of the same model, so that the patch holds only what is changed.
         JsonNode before = JSON.readTree(serialization.asJson(asked));
         Injection injection = Injection.of(
                 asked,
-                request.path("namespace").asText(),
-                settings,
+                request.path("namespace").asText(), limits, settings,
                 UUID.randomUUID().toString());
         if (mayDeny && injection.isRequired() && injection.refusal() != null) {
             deny(response, injection.refusal());

@@ -1,5 +1,7 @@
 package io.redtier.operator.webhook;
 
+import java.util.stream.Stream;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -41,6 +43,11 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
      * @param quietToken a text that no other pod has, which lets this one's hooks ask its sidecar
      */
     public static Injection of(Pod asked, String namespace, InjectionSettings settings, String quietToken) {
+return of(asked, namespace, NamespaceLimits.NONE, settings, quietToken);
+}
+
+/** Returns the injection with a sidecar that fits the limits of the namespace. */
+static Injection of(Pod asked, String namespace, NamespaceLimits limits, InjectionSettings settings, String quietToken) {
         Map<String, String> labels = asked.getMetadata().getLabels();
         String mode = labels == null ? "" : labels.getOrDefault(LABEL, "");
         if (!asksForSidecar(mode) && !mode.equals(MOUNT)) {
@@ -75,10 +82,12 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
         List<Container> before = new ArrayList<>(List.of(sidecar));
         before.addAll(pod.getSpec().getInitContainers());
         pod.getSpec().setInitContainers(before);
-        letPull(pod, settings);
+        SidecarResources resources = SidecarResources.of(pod);
+resources.applyTo(pod, sidecar, limits, settings);
+letPull(pod, settings);
         return new Injection(
                 pod,
-                annotations.mistakes().stream().map(why -> "Redtier: " + why).toList(),
+                Stream.concat(annotations.mistakes().stream(), resources.mistakes().stream()).map(why -> "Redtier: " + why).toList(),
                 null);
     }
 

@@ -1,5 +1,9 @@
 package io.redtier.operator.webhook;
 
+import io.vertx.core.Future;
+import java.time.Duration;
+import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.admission.NamespaceLimits;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.redtier.operator.webhook.SidecarAnnotations.TrustedProxies;
 import io.vertx.ext.web.Router;
@@ -22,11 +26,16 @@ public class InjectionRoute {
     /** Kubernetes' own limit of an object in a request. */
     private static final long MAX_BODY = 3 << 20;
 
-    private final AdmissionReviews reviews;
+    /** Without the limits in time, the sidecar keeps its defaults. If admission rejects them, the pod's controller retries. */
+private static final Duration LIMITS_TIMEOUT = Duration.ofMillis(500);
+
+private final AdmissionReviews reviews;
+private final NamespaceLimitsCache limits;
 
     private final InjectionSettings settings;
 
-    public InjectionRoute(AdmissionReviews reviews, InjectionSettings settings) {
+    public InjectionRoute(AdmissionReviews reviews, NamespaceLimitsCache limits, InjectionSettings settings) {
+this.limits = limits;
         this.reviews = reviews;
         this.settings = settings;
     }
@@ -61,10 +70,24 @@ public class InjectionRoute {
     }
 
     private void review(RoutingContext context, boolean mayDeny) {
+limitsFor(context).onSuccess(found -> answer(context, mayDeny, found));
+}
+
+private Future<NamespaceLimits> limitsFor(RoutingContext context) {
+try {
+return AdmissionReviews.namespace(context.body().asString())
+.map(name -> Future.fromCompletionStage(limits.getOrNone(name, LIMITS_TIMEOUT), context.vertx().getOrCreateContext()))
+.orElseGet(() -> Future.succeededFuture(NamespaceLimits.NONE));
+} catch (JsonProcessingException | IllegalArgumentException e) {
+return Future.succeededFuture(NamespaceLimits.NONE); // the answer reports the invalid review
+}
+}
+
+private void answer(RoutingContext context, boolean mayDeny, NamespaceLimits found) {
         try {
             context.response()
                     .putHeader("Content-Type", "application/json")
-                    .end(reviews.answer(context.body().asString(), mayDeny));
+                    .end(reviews.answer(context.body().asString(), mayDeny, found));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             context.response().setStatusCode(400).end("send an AdmissionReview of admission.k8s.io/v1");
         }

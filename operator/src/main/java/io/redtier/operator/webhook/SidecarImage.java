@@ -1,5 +1,7 @@
 package io.redtier.operator.webhook;
 
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.operator.admission.ResourceFit;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 
@@ -33,4 +35,9 @@ public final class SidecarImage {
                 .endSeccompProfile()
                 .endSecurityContext();
     }
+
+/** Returns the resources of a sidecar or gateway in a namespace that requires requests and limits. */
+public static ResourceRequirements fallback(InjectionSettings settings) {
+return ResourceFit.fallback(settings.cpuRequest(), settings.cpuLimit(), settings.memoryRequest(), settings.memoryLimit());
+}
 }

@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
  */
 record SidecarResources(ResourceRequirements given, List<String> mistakes) {
 
-    private static final String PREFIX = "redtier.io/sidecar-";
+    private static final Map<String, String> REQUESTS = Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-request", Amounts.MEMORY, "redtier.io/sidecar-memory-request");
+    private static final Map<String, String> LIMITS = Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-limit", Amounts.MEMORY, "redtier.io/sidecar-memory-limit");
     private static final Pattern CPU = Pattern.compile("\\d{1,5}m|\\d{1,2}(\\.\\d{1,3})?");
     private static final Pattern MEMORY = Pattern.compile("\\d{1,6}(\\.\\d{1,3})?[MG]i?");
 
@@ -33,11 +34,11 @@ record SidecarResources(ResourceRequirements given, List<String> mistakes) {
         ResourceRequirementsBuilder given = new ResourceRequirementsBuilder();
         List<String> mistakes = new ArrayList<>();
         for (String resource : List.of(Amounts.CPU, Amounts.MEMORY)) {
-            Optional<Quantity> request = read(annotations, resource, "request", mistakes);
-            Optional<Quantity> limit = read(annotations, resource, "limit", mistakes);
+            Optional<Quantity> request = read(annotations, resource, REQUESTS.get(resource), mistakes);
+            Optional<Quantity> limit = read(annotations, resource, LIMITS.get(resource), mistakes);
             limit.ifPresent(amount -> given.addToLimits(resource, amount));
             if (request.isPresent() && limit.isPresent() && request.get().compareTo(limit.get()) > 0) {
-                mistakes.add("annotation " + PREFIX + resource + "-request is ignored: " + request.get()
+                mistakes.add("annotation " + REQUESTS.get(resource) + " is ignored: " + request.get()
                         + " exceeds the limit " + limit.get() + "; lower the request or raise the limit");
             } else {
                 request.ifPresent(amount -> given.addToRequests(resource, amount));
@@ -47,8 +48,7 @@ record SidecarResources(ResourceRequirements given, List<String> mistakes) {
     }
 
     private static Optional<Quantity> read(
-            Map<String, String> annotations, String resource, String kind, List<String> mistakes) {
-        String name = PREFIX + resource + "-" + kind;
+            Map<String, String> annotations, String resource, String name, List<String> mistakes) {
         String value = annotations.get(name);
         if (value == null) {
             return Optional.empty();

@@ -27,9 +27,12 @@ final class WebhookSelfTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private static final String REVIEW = """
+    /** The UID of the review. API servers use UUIDs. */
+static final String UID = "self";
+
+private static final String REVIEW = """
             {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
-              "uid": "self", "namespace": "self", "operation": "CREATE", "object": {
+              "uid": "%s", "namespace": "self", "operation": "CREATE", "object": {
                 "apiVersion": "v1", "kind": "Pod",
                 "metadata": {
                   "generateName": "self-1-", "labels": {"%s": "true", "pod-template-hash": "1"},
@@ -39,7 +42,7 @@ final class WebhookSelfTest {
                   "name": "app", "image": "app",
                   "ports": [{"name": "http", "containerPort": 8080}],
                   "readinessProbe": {"httpGet": {"path": "/", "port": "http"}}}]}}}}
-            """.formatted(Injection.LABEL);
+            """.formatted(UID, Injection.LABEL);
 
     private WebhookSelfTest() {}
 

@@ -19,7 +19,7 @@ class JobProgressTest {
             {name: backup, state: {running: {}}} | Running | Running | snapshots are being stored
             {name: backup, state: {terminated: {exitCode: 1, message: the volume is full}}} | Running | Running | snapshots are being stored; retrying after an error: the volume is full
             {name: backup, state: {waiting: {reason: ImagePullBackOff, message: no such image}}} | Running | Running | snapshots are being stored; ImagePullBackOff: no such image
-            {name: verify, restartCount: 2, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}} | Failed | NotLoaded | the Redis that verifies the backup keeps exiting (OOMKilled, exit code 137); it has the memory limit of a Redis pod. If that is too low, raise resources.limits.memory
+            {name: verify, restartCount: 2, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}} | Failed | NotLoaded | the Redis that verifies the backup keeps exiting (OOMKilled, exit code 137); if it lacks memory, raise spec.backup.verifyResources.limits.memory
             """)
     void isWhatKubernetesSaysOfThePod(String container, BackupPhase phase, String reason, String message) {
         JobProgress progress = JobProgress.of(job(""), pods(container), Optional.empty());

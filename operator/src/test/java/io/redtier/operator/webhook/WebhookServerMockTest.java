@@ -3,6 +3,10 @@ package io.redtier.operator.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.CompletableFuture;
+import java.time.Clock;
+import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.admission.NamespaceLimits;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.quarkus.runtime.ShutdownEvent;
@@ -48,13 +52,19 @@ class WebhookServerMockTest {
                 .getConfigMapping(InjectionSettings.class);
         AdmissionReviews reviews = new AdmissionReviews(settings, new KubernetesSerialization()) {
             @Override
-            public String answer(String review, boolean mayDeny) throws JsonProcessingException {
+            public String answer(String review, boolean mayDeny, NamespaceLimits limits) throws JsonProcessingException {
                 asked = true;
                 awaitQuietly(held);
-                return super.answer(review, mayDeny);
+                return super.answer(review, mayDeny, limits);
             }
         };
-        server = new WebhookServer(new InjectionRoute(reviews, settings), settings, "127.0.0.1");
+        NamespaceLimitsCache noLimits = new NamespaceLimitsCache(null, Clock.systemUTC()) {
+@Override
+public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
+return CompletableFuture.completedFuture(NamespaceLimits.NONE);
+}
+};
+server = new WebhookServer(new InjectionRoute(reviews, noLimits, settings), settings, "127.0.0.1");
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.exporter;
 
+import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -60,23 +62,30 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
 
     private static final int ALL_READ = 0444;
 
-    private final RedisClusterSettings settings;
+    private static final ResourceRequirements FALLBACK = ResourceFit.fallback("10m", "200m", "24Mi", "96Mi");
 
-    public ExporterStatefulSet(OperatorConfig config) {
+private final RedisClusterSettings settings;
+private final NamespaceLimitsCache limits;
+
+    public ExporterStatefulSet(OperatorConfig config, NamespaceLimitsCache limits) {
         super(StatefulSet.class, ClusterNames::exporter);
         this.settings = config.rediscluster();
+this.limits = limits;
     }
 
     @Override
     protected StatefulSet desired(RedisCluster cluster, Context<RedisCluster> context) {
         DesiredState state = DesiredState.of(cluster, context);
-        return desired(
+        StatefulSet wanted = desired(
                 cluster,
                 settings.exporterImage(),
                 settings.imagePullSecrets().orElse(List.of()),
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live()),
                 ClusterSpec.hasPassword(cluster) ? Optional.of(password(cluster, context)) : Optional.empty());
+new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), cluster.getSpec().getExporter().getResources(), FALLBACK)
+.applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.EXPORTER);
+return wanted;
     }
 
     /** What the Secret says: a pod that starts before the Secret is written would keep the previous one. */
@@ -217,12 +226,8 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
         if (given != null) {
             return given;
         }
-        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder()
-                .addToRequests("cpu", new Quantity("10m"))
-                .addToRequests("memory", new Quantity("24Mi"))
-                .addToLimits("memory", new Quantity("96Mi"));
-        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources.addToLimits("cpu", new Quantity("200m")) : resources)
-                .build();
+        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
+return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 
     private static boolean showsCertificate(RedisCluster cluster) {

@@ -3,6 +3,8 @@ package io.redtier.operator.rediscluster.externalaccess;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
+import io.redtier.operator.admission.PodAdmission;
+import io.redtier.operator.admission.FailedCreates;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -19,7 +21,7 @@ import java.util.Optional;
 /** Condition ExternallyReachable: whether clients outside Kubernetes can get in. Stateless. */
 public final class ExternalAccessCondition {
 
-    static final String TYPE = "ExternallyReachable";
+    public static final String TYPE = "ExternallyReachable";
 
     private ExternalAccessCondition() {}
 
@@ -69,6 +71,14 @@ public final class ExternalAccessCondition {
                 .anyMatch(deployment -> deployment.getStatus() != null
                         && deployment.getStatus().getReadyReplicas() != null
                         && deployment.getStatus().getReadyReplicas() > 0);
+Optional<String> rejection = context.getSecondaryResourcesAsStream(Deployment.class)
+.filter(deployment -> deployment.getMetadata().getName().equals(name))
+.flatMap(deployment -> FailedCreates.of(deployment).stream())
+.map(why -> why + ". Change spec.externalAccess.resources or the rule")
+.findFirst();
+if (rejection.isPresent()) {
+return Optional.of(ready ? isTrue(TYPE, PodAdmission.REJECTED, rejection.get()) : isFalse(TYPE, PodAdmission.REJECTED, rejection.get()));
+}
         return Optional.of(
                 ready
                         ? isTrue(

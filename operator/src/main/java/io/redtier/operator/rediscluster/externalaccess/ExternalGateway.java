@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.externalaccess;
 
+import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -49,10 +51,12 @@ public class ExternalGateway extends OwnedResource<Deployment> {
     private static final String CERTIFICATE = "/etc/redtier/tls";
 
     private final InjectionSettings settings;
+private final NamespaceLimitsCache limits;
 
-    public ExternalGateway(InjectionSettings settings) {
+    public ExternalGateway(InjectionSettings settings, NamespaceLimitsCache limits) {
         super(Deployment.class, ClusterNames::external);
         this.settings = settings;
+this.limits = limits;
     }
 
     /** The labels that select its pods. */
@@ -63,7 +67,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
     @Override
     protected Deployment desired(RedisCluster cluster, Context<RedisCluster> context) {
         DesiredState state = DesiredState.of(cluster, context);
-        return desired(
+        Deployment wanted = desired(
                 cluster,
                 settings,
                 ExternalHost.of(cluster, context).orElseThrow(),
@@ -72,6 +76,9 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                 TlsDirectives.areOn(state.config().live())
                         ? Optional.of(state.config().live().get(TlsDirectives.CLIENTS))
                         : Optional.empty());
+new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), cluster.getSpec().getExternalAccess().getResources(), SidecarImage.fallback(settings))
+.applyTo(wanted.getSpec().getTemplate().getSpec(), COMPONENT);
+return wanted;
     }
 
     /** By which port clients get to each port of the Service. */

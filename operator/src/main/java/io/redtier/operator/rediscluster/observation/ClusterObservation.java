@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.observation;
 
+import java.util.Collection;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
@@ -154,7 +155,13 @@ public record ClusterObservation(
         return with(Stream.concat(plan.steps().stream(), Stream.of(step)).toList(), later, approvalNeeded);
     }
 
-    private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {
+    /** Returns the same observation, with these steps moved from the plan to the steps that wait. */
+public ClusterObservation withhold(Collection<Step> steps) {
+return with(plan.steps().stream().filter(step -> !steps.contains(step)).toList(),
+Stream.concat(later.stream(), steps.stream()).toList(), approvalNeeded);
+}
+
+private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {
         return new ClusterObservation(
                 nodes,
                 new Plan(plan.primary(), steps, plan.problems()),

@@ -1,5 +1,12 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
+import io.redtier.operator.rediscluster.rollout.TemplateRollback;
+import io.redtier.operator.rediscluster.sizing.MemoryAdvice;
+import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.Amounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.LimitRange;
@@ -23,15 +30,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Default resource requests of data pods, where the spec says nothing, so that they are not the first to starve on a
- * busy node. Whatever the spec says of a resource, request or limit, holds alone; so does what the namespace gives to
- * containers that say nothing.
+ * Default resources of Redis containers: requests, so that Redis is not the first to starve on a busy node, and the
+ * limits that the namespace requires. Values in the spec always win. The defaults of a LimitRange apply unless they
+ * leave too little memory for {@code maxMemory}.
  */
-final class DefaultRequests {
+public final class DefaultRequests {
 
     private static final String CPU = "cpu";
     private static final String MEMORY = "memory";
-    private static final String LEAST_CPU = "100m";
+    private static final String LIMIT = "limits.";
+private static final String CPU_LIMIT = "1";
+private static final String LEAST_CPU = "100m";
     private static final String MEMORY_WITHOUT_MAXIMUM = "64Mi";
 
     /** Redis takes more than its data: for replicas, clients and fragments. */
@@ -46,11 +55,12 @@ final class DefaultRequests {
             StatefulSet wanted, RedisCluster cluster, ImageSource images, Context<RedisCluster> context) {
         return DeferredSettings.add(
                 wanted,
-                PodTemplates.actual(wanted, context).filter(set -> images.isKept(wanted, set, cluster)),
+                PodTemplates.actual(wanted, context).filter(set -> images.isKept(wanted, set, cluster) && !hasNeverStarted(set)),
                 images.former(cluster),
                 () -> {
                     Map<String, String> latest = new TreeMap<>(images.settings(cluster));
-                    limits(cluster, context).ifPresent(limits -> latest.putAll(of(cluster, limits)));
+                    limits(cluster, context).map(ranges -> new NamespaceLimits(ranges, NamespaceLimits.readQuotas(context.getClient(), cluster.getMetadata().getNamespace())))
+.ifPresent(limits -> latest.putAll(fitted(wanted, cluster, limits)));
                     return latest;
                 },
                 (set, settings) -> ImageSource.put(put(set, settings), settings));
@@ -79,6 +89,42 @@ final class DefaultRequests {
                 .flatMap(DefaultRequests::resources)
                 .forEach(requests::remove);
         return requests;
+    }
+
+    /** Returns the settings for {@link #put}: the default requests, and the limits that the namespace requires. Pure. */
+    static Map<String, String> fitted(StatefulSet wanted, RedisCluster cluster, NamespaceLimits limits) {
+        ResourceRequirements given = cluster.getSpec().getResources();
+        PodSpec pod = put(wanted, of(cluster, limits.ranges())).getSpec().getTemplate().getSpec();
+        ResourceRequirements fitted = new ResourceFit(limits.forPod(pod), given, fallback(cluster))
+                .apply(pod.getContainers().get(0).getResources());
+        Map<String, String> settings = new TreeMap<>();
+        for (String resource : List.of(CPU, MEMORY)) {
+            if (Amounts.request(given, resource).isEmpty() && fitted.getRequests().containsKey(resource)) {
+                settings.put(resource, fitted.getRequests().get(resource).toString());
+            }
+            if (Amounts.limit(given, resource).isEmpty() && fitted.getLimits().containsKey(resource)) {
+                settings.put(LIMIT + resource, fitted.getLimits().get(resource).toString());
+            }
+        }
+        return settings;
+    }
+
+    /** Returns the resources of a Redis container in a namespace that requires requests and limits. */
+    public static ResourceRequirements fallback(RedisCluster cluster) {
+        long maxMemory = NodeMemoryLimit.of(cluster).orElse(0L);
+        return ResourceFit.fallback(
+                LEAST_CPU,
+                CPU_LIMIT,
+                withOverhead(new Quantity(String.valueOf(maxMemory))),
+                Amounts.format(MEMORY, BigDecimal.valueOf(MemoryAdvice.of(cluster).limitFor(maxMemory))));
+    }
+
+    /** Without pods, a new template restarts nothing. Admission may be rejecting the current template. */
+    private static boolean hasNeverStarted(StatefulSet set) {
+        return !TemplateRollback.hasWorked(set)
+                && set.getStatus() != null
+                && set.getStatus().getObservedGeneration() != null
+                && Optional.ofNullable(set.getStatus().getReplicas()).orElse(0) == 0;
     }
 
     private static String withOverhead(Quantity maxMemory) {
@@ -127,10 +173,16 @@ final class DefaultRequests {
         missing.keySet().retainAll(List.of(CPU, MEMORY));
         missing.keySet().removeAll(keys(given.getRequests()));
         missing.keySet().removeAll(keys(given.getLimits()));
-        if (missing.isEmpty()) {
+        Map<String, Quantity> limits = new TreeMap<>();
+        for (String resource : List.of(CPU, MEMORY)) {
+            if (settings.containsKey(LIMIT + resource) && Amounts.limit(given, resource).isEmpty()) {
+                limits.put(resource, new Quantity(settings.get(LIMIT + resource)));
+            }
+        }
+        if (missing.isEmpty() && limits.isEmpty()) {
             return set;
         }
-        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(given);
+        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(given).addToLimits(limits);
         missing.forEach((resource, amount) -> resources.addToRequests(resource, new Quantity(amount)));
         return new StatefulSetBuilder(set)
                 .editSpec()

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -31,8 +33,12 @@ public final class PodTemplates {
         boolean urgent = actual.filter(set -> differ(set, wanted, SentinelStatefulSet.CERTIFICATE)
                         || (state.sentinelRestarts() && differ(set, wanted, TlsPods.TRUST)))
                 .isPresent();
-        return TemplateRollback.decide(
-                wanted, actual, state.progress(), ClusterSpec.approved(cluster), !state.restarts() && !urgent);
+        Optional<String> rejection = actual.filter(set -> !urgent)
+.flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
+StatefulSet chosen = TemplateRollback.decide(wanted, actual, state.progress(), ClusterSpec.approved(cluster), !state.restarts() && !urgent || rejection.isPresent());
+return rejection.filter(why -> TemplateRollback.waiting(chosen).isPresent())
+.map(why -> new StatefulSetBuilder(chosen).editMetadata().addToAnnotations(ReplacementCheck.REJECTED, why).endMetadata().build())
+.orElse(chosen);
     }
 
     private static boolean differ(StatefulSet one, StatefulSet other, String podAnnotation) {

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -36,11 +38,15 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
     private static final List<String> USERS =
             List.of(ClusterNames.SENTINEL_USERS_FILE, Owner.SENTINEL.key(), Owner.PROBE.key());
 
-    private final ImageSource images;
+    private static final ResourceRequirements FALLBACK = ResourceFit.fallback("20m", "500m", "32Mi", "128Mi");
 
-    public SentinelStatefulSet(OperatorConfig config) {
-        super(StatefulSet.class, ClusterNames::sentinel);
-        this.images = ImageSource.of(config);
+private final ImageSource images;
+private final NamespaceLimitsCache limits;
+
+    public SentinelStatefulSet(OperatorConfig config, NamespaceLimitsCache limits) {
+super(StatefulSet.class, ClusterNames::sentinel);
+this.images = ImageSource.of(config);
+this.limits = limits;
     }
 
     @Override
@@ -50,6 +56,8 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(), certificate);
+new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), ClusterSpec.sentinel(cluster).getResources(), FALLBACK)
+.applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.SENTINEL);
         certificate
                 .flatMap(serial -> Certificates.files(context))
                 .flatMap(TlsFiles::trustId)
@@ -125,11 +133,11 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
 
     /** With a CPU limit where Redis has one, too: a quota may ask for one of every container. */
     private static ResourceRequirements resources(RedisCluster cluster) {
-        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder()
-                .addToRequests("cpu", new Quantity("20m"))
-                .addToRequests("memory", new Quantity("32Mi"))
-                .addToLimits("memory", new Quantity("128Mi"));
-        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources.addToLimits("cpu", new Quantity("500m")) : resources)
-                .build();
+        ResourceRequirements given = ClusterSpec.sentinel(cluster).getResources();
+if (given != null) {
+return given;
+}
+ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
+return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 }

@@ -246,7 +246,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
      * @param deadline the longest that another pod of a new template may take for it
      */
     Optional<String> failure(Set<String> primaries, Set<String> blameless, Duration deadline, Instant now) {
-        boolean wayBack = data.pods().stream().noneMatch(pod -> pod.isDone() && primaries.contains(pod.name()));
+        boolean wayBack = canRollBack(primaries);
         return Stream.of(sentinels, data)
                 .filter(set -> set.observed() && (wayBack || set != data))
                 .flatMap(set -> set.pods().stream()
@@ -273,7 +273,11 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                         .collect(Collectors.toSet()));
     }
 
-    private static Optional<String> failure(RollingPod pod, boolean late, Duration deadline) {
+    boolean canRollBack(Set<String> primaries) {
+return data.pods().stream().noneMatch(pod -> pod.isDone() && primaries.contains(pod.name()));
+}
+
+private static Optional<String> failure(RollingPod pod, boolean late, Duration deadline) {
         if (pod.failure().filter(PodStartFailure::lasting).isPresent()) {
             return Optional.of(pod.name() + " does not start, " + pod.failure().get());
         }

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.status;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
@@ -156,7 +157,17 @@ public final class ClusterConditions {
                 .contains(problem.reason());
     }
 
-    private static StatusCondition topologyHealthy(ClusterState found) {
+    /** Returns {@code condition}, unless it claims that the spec is applied while Redis has a lower maxmemory. */
+static StatusCondition unlessLowered(StatusCondition condition, List<StatusCondition> others) {
+return others.stream()
+.filter(other -> other.reason().equals(MemoryCondition.LOWERED))
+.filter(other -> condition.type().equals(CONFIGURATION_APPLIED) && condition.truth() == StatusCondition.Truth.TRUE)
+.map(other -> isFalse(CONFIGURATION_APPLIED, other.reason(), other.message()))
+.findFirst()
+.orElse(condition);
+}
+
+private static StatusCondition topologyHealthy(ClusterState found) {
         return found.shortcomings().isEmpty()
                 ? isTrue(TOPOLOGY_HEALTHY, "Complete", "every Redis node has its expected role")
                 : isFalse(TOPOLOGY_HEALTHY, "Incomplete", String.join("; ", found.shortcomings()));

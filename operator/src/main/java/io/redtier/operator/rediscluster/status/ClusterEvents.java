@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster.status;
 
+import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
+import io.redtier.operator.admission.PodAdmission;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.rediscluster.AutoscalingStatus;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -113,7 +116,7 @@ public class ClusterEvents {
                         BlockingErrors.APPLY_REFUSED,
                         BlockingErrors.NAME_TAKEN,
                         ClusterConditions.ROLLOUT_FAILED,
-                        ClusterConditions.PODS_FAILING,
+                        ClusterConditions.PODS_FAILING, PodAdmission.REJECTED,
                         SoleCopies.REASON,
                         VolumeExpansion.REFUSED),
                 all);
@@ -131,9 +134,11 @@ public class ClusterEvents {
                 before,
                 now,
                 ExporterCondition.TYPE,
-                List.of(ExporterCondition.FAILING, ExporterCondition.UNMONITORED),
+                List.of(ExporterCondition.FAILING, ExporterCondition.UNMONITORED, PodAdmission.REJECTED),
                 all);
-        condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
+        condition(before, now, ExternalAccessCondition.TYPE, List.of(PodAdmission.REJECTED), all);
+condition(before, now, MemoryCondition.TYPE, MemoryCondition.REASONS, all);
+condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
         condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
         condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE), all);
         condition(before, now, BindingRights.TYPE, List.of(BindingRights.UNRESTRICTED), all);

@@ -62,7 +62,8 @@ final class StatusBuilder {
         status.setObservedGeneration(generation);
         status.setPhase(phase(cluster, found, before));
         List<StatusCondition> conditions = new ArrayList<>(ClusterConditions.of(cluster, found, before));
-        conditions.addAll(more);
+        conditions.replaceAll(condition -> ClusterConditions.unlessLowered(condition, more));
+conditions.addAll(more);
         List<String> values = new ArrayList<>(
                 ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
         values.addAll(doubts);
