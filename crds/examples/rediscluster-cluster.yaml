@@ -18,7 +18,7 @@ spec:
     requests: {cpu: 500m, memory: 2Gi}
     limits: {memory: 2Gi}
   memory:
-    maxMemoryPercentOfLimit: 75
+    maxMemoryPercentOfLimit: 40
     policy: allkeys-lru
   persistence:
     mode: AppendOnly

@@ -14,7 +14,7 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)",
-        message = "set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 75)")
+        message = "set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)")
 @Data
 public class MemorySpec {
 
@@ -26,7 +26,7 @@ public class MemorySpec {
 
     @JsonPropertyDescription(
             "Memory that Redis can use for data, as a percentage of resources.limits.memory. Leave room for buffers "
-                    + "and forks; 75 is recommended.")
+                    + "and forks: 40 is recommended with persistence, replicas or backups, and 75 without.")
     @Min(1)
     @Max(95)
     private Integer maxMemoryPercentOfLimit;

@@ -8,12 +8,13 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
  * The thresholds for {@code maxmemory} in relation to the container's memory limit. Redis forks to write a snapshot,
  * to rewrite its append-only file and to synchronize a replica. Every page that changes during a fork exists twice.
  *
- * @param percent the highest safe {@code maxmemory}, in percent of the limit
+ * @param recommended the recommended {@code maxmemory}, in percent of the limit
+ * @param highest the percentage above which the operator warns
  */
-public record MemoryAdvice(int percent) {
+public record MemoryAdvice(int recommended, int highest) {
 
-    private static final MemoryAdvice WITH_FORKS = new MemoryAdvice(50);
-    private static final MemoryAdvice WITHOUT_FORKS = new MemoryAdvice(75);
+    private static final MemoryAdvice WITH_FORKS = new MemoryAdvice(40, 50);
+    private static final MemoryAdvice WITHOUT_FORKS = new MemoryAdvice(75, 85);
 
     private static final long MEBIBYTE = 1 << 20;
 
@@ -30,12 +31,12 @@ public record MemoryAdvice(int percent) {
 
     /** Returns whether {@code maxMemory} leaves enough room below {@code limit}; both in bytes. */
     boolean isSafe(long maxMemory, long limit) {
-        return maxMemory * 100 <= limit * percent;
+        return maxMemory * 100 <= limit * highest;
     }
 
     /** Returns the recommended limit for {@code maxMemory}, in bytes and rounded up to whole mebibytes. */
     public long limitFor(long maxMemory) {
-        long bytes = Math.max((maxMemory * 100 + percent - 1) / percent, maxMemory + MIN_HEADROOM);
+        long bytes = Math.max((maxMemory * 100 + recommended - 1) / recommended, maxMemory + MIN_HEADROOM);
         return (bytes + MEBIBYTE - 1) / MEBIBYTE * MEBIBYTE;
     }
 }

@@ -73,14 +73,14 @@ public final class MemoryCondition {
                 .map(maxMemory -> isTrue(
                         TYPE,
                         LOW_HEADROOM,
-                        "maxmemory is over " + advice.percent() + "% of the memory limit " + size(limit)
+                        "maxmemory is over " + advice.highest() + "% of the memory limit " + size(limit)
                                 + ", so Redis may be OOM-killed under heavy writes. " + remedy(cluster, maxMemory)));
     }
 
     private static String remedy(RedisCluster cluster, long maxMemory) {
         MemoryAdvice advice = MemoryAdvice.of(cluster);
         return cluster.getSpec().getMemory().getMaxMemory() == null
-                ? "Set spec.memory.maxMemoryPercentOfLimit to " + advice.percent() + " or less"
+                ? "Set spec.memory.maxMemoryPercentOfLimit to " + advice.recommended() + " or less"
                 : "Set spec.resources.limits.memory to " + size(advice.limitFor(maxMemory)) + ", or lower maxMemory";
     }
 
@@ -115,7 +115,7 @@ public final class MemoryCondition {
         return switch (container) {
             case Labels.REDIS ->
                 Optional.of("Raise spec.resources.limits.memory or lower spec.memory, and keep maxmemory at or below "
-                        + MemoryAdvice.of(cluster).percent() + "% of the limit");
+                        + MemoryAdvice.of(cluster).recommended() + "% of the limit");
             case Labels.SENTINEL -> Optional.of("Raise spec.sentinel.resources.limits.memory");
             case Labels.EXPORTER -> Optional.of("Raise spec.exporter.resources.limits.memory");
             default -> Optional.empty();
