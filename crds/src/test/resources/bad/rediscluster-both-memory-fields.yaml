@@ -1,4 +1,4 @@
-# spec.memory: Invalid value: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 75)
+# spec.memory: Invalid value: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:
