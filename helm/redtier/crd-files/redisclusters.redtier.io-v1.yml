@@ -541,6 +541,73 @@ spec:
                     - message: 'set exactly one destination: pvc: {claimName: backups},
                         or s3: {bucket: backups}'
                       rule: has(self.pvc) != has(self.s3)
+                  resources:
+                    description: 'CPU and memory of the container that stores a backup.
+                      Default: requests of 50m CPU and 128Mi, and a limit of 512Mi.
+                      Defaults are adjusted to the LimitRanges and ResourceQuotas
+                      of the namespace.'
+                    properties:
+                      limits:
+                        description: Maximum resources that the container may use.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                      requests:
+                        description: Resources that Kubernetes reserves for the container.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                    type: object
                   retention:
                     default: {}
                     description: 'How many backups are kept. Default: the last 5 verified
@@ -590,6 +657,72 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
+                  verifyResources:
+                    description: 'CPU and memory of the container that verifies a
+                      backup by loading one shard at a time. Default: the resources
+                      of a Redis container.'
+                    properties:
+                      limits:
+                        description: Maximum resources that the container may use.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                      requests:
+                        description: Resources that Kubernetes reserves for the container.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                    type: object
                   window:
                     default: 2h
                     description: 'Maximum duration of a backup, and maximum delay
@@ -969,9 +1102,10 @@ spec:
                       rule: (type(self) == int && self >= 1048576) || (type(self)
                         == string && isQuantity(self) && !quantity(self).isLessThan(quantity('1Mi')))
                   maxMemoryPercentOfLimit:
-                    description: Memory that Redis can use for data, as a percentage
-                      of resources.limits.memory. Leave room for buffers and forks;
-                      75 is recommended.
+                    description: 'Memory that Redis can use for data, as a percentage
+                      of resources.limits.memory. Leave room for buffers and forks:
+                      40 is recommended with persistence, replicas or backups, and
+                      75 without.'
                     maximum: 95.0
                     minimum: 1.0
                     type: integer
@@ -993,7 +1127,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
-                    (for example 75)
+                    (for example 40)
                   rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
               mode:
                 description: 'Standalone: one Redis node without failover. Sentinel:
@@ -1313,7 +1447,7 @@ spec:
               resources:
                 description: 'CPU and memory requests and limits of each Redis container.
                   Default: requests of 100m CPU and enough memory for maxMemory, and
-                  no limits.'
+                  no limits unless a LimitRange or ResourceQuota requires them.'
                 properties:
                   limits:
                     additionalProperties:
@@ -1511,6 +1645,73 @@ spec:
                     - message: use the directory from status.path of the RedisBackup,
                         such as shop/cache/cache-20261221-0300
                       rule: '!self.startsWith(''/'') && !self.contains(''..'')'
+                  resources:
+                    description: 'CPU and memory of the containers that read the backup.
+                      Default: requests of 50m CPU and 128Mi, and a limit of 512Mi.
+                      Defaults are adjusted to the LimitRanges and ResourceQuotas
+                      of the namespace.'
+                    properties:
+                      limits:
+                        description: Maximum resources that the container may use.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                      requests:
+                        description: Resources that Kubernetes reserves for the container.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                    type: object
                 type: object
                 x-kubernetes-validations:
                 - message: set backup to the name of a RedisBackup in this namespace;
@@ -1643,6 +1844,72 @@ spec:
                     maximum: 9.0
                     minimum: 1.0
                     type: integer
+                  resources:
+                    description: 'CPU and memory of each sentinel. Default: requests
+                      of 20m CPU and 32Mi, and a limit of 128Mi. Defaults are adjusted
+                      to the LimitRanges and ResourceQuotas of the namespace.'
+                    properties:
+                      limits:
+                        description: Maximum resources that the container may use.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                      requests:
+                        description: Resources that Kubernetes reserves for the container.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                    type: object
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .quorum

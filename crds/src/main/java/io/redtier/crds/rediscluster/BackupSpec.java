@@ -1,14 +1,14 @@
 package io.redtier.crds.rediscluster;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.crd.generator.annotation.SchemaFrom;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.crds.Durations;
 import io.redtier.crds.storage.BackupDestination;
 import lombok.Data;
@@ -61,13 +61,14 @@ public class BackupSpec {
     @Default("false")
     private Boolean suspend;
 
-    @JsonPropertyDescription("CPU and memory of the container that stores a backup. Default: requests of 50m CPU and 128Mi, and a limit of 512Mi."
- + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
+    @JsonPropertyDescription(
+            "CPU and memory of the container that stores a backup. Default: requests of 50m CPU and 128Mi, and a limit of 512Mi."
+                    + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements resources;
 
     @JsonPropertyDescription("CPU and memory of the container that verifies a backup by loading one shard at a time."
- + " Default: the resources of a Redis container.")
+            + " Default: the resources of a Redis container.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements verifyResources;
 }

@@ -1,11 +1,11 @@
 package io.redtier.crds.rediscluster;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.crd.generator.annotation.SchemaFrom;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.crds.Names;
 import io.redtier.crds.storage.BackupDestination;
 import lombok.Data;
@@ -36,8 +36,9 @@ public class RestoreSpec {
     @JsonPropertyDescription("The storage location that contains path.")
     private BackupDestination destination;
 
-    @JsonPropertyDescription("CPU and memory of the containers that read the backup. Default: requests of 50m CPU and 128Mi, and a limit of 512Mi."
- + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
+    @JsonPropertyDescription(
+            "CPU and memory of the containers that read the backup. Default: requests of 50m CPU and 128Mi, and a limit of 512Mi."
+                    + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements resources;
 }

@@ -1,15 +1,15 @@
 package io.redtier.crds.rediscluster;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.crd.generator.annotation.SchemaFrom;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.crds.Durations;
 import lombok.Data;
 
@@ -71,8 +71,9 @@ public class SentinelSpec {
     @Default("1")
     private Integer parallelSyncs;
 
-    @JsonPropertyDescription("CPU and memory of each sentinel. Default: requests of 20m CPU and 32Mi, and a limit of 128Mi."
- + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
+    @JsonPropertyDescription(
+            "CPU and memory of each sentinel. Default: requests of 20m CPU and 32Mi, and a limit of 128Mi."
+                    + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements resources;
 }

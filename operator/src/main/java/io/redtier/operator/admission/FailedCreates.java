@@ -57,7 +57,11 @@ public final class FailedCreates {
                             .getItems(),
                     mention);
         } catch (KubernetesClientException e) {
-            LOG.debugf(e, "The Events of %s %s cannot be listed", owner.getKind(), owner.getMetadata().getName());
+            LOG.debugf(
+                    e,
+                    "The Events of %s %s cannot be listed",
+                    owner.getKind(),
+                    owner.getMetadata().getName());
             return Optional.empty();
         }
     }

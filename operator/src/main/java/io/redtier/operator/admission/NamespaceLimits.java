@@ -42,7 +42,8 @@ public record NamespaceLimits(List<LimitRange> ranges, List<ResourceQuota> quota
     /** Returns these limits without the quotas whose scopes exclude the pod. */
     public NamespaceLimits forPod(PodSpec pod) {
         return new NamespaceLimits(
-                ranges, quotas.stream().filter(new PodUsage(pod, this)::isCoveredBy).toList());
+                ranges,
+                quotas.stream().filter(new PodUsage(pod, this)::isCoveredBy).toList());
     }
 
     private static <T> List<T> unlessForbidden(Supplier<List<T>> list) {

@@ -26,8 +26,8 @@ record PodUsage(PodSpec pod, NamespaceLimits defaults) {
         }
         boolean isLimit = name.startsWith("limits.");
         String resource = name.replaceFirst("^(limits|requests)\\.", "");
-        return total(container -> (isLimit ? limit(container, resource) : request(container, resource))
-                        .orElse(BigDecimal.ZERO))
+        return total(container ->
+                        (isLimit ? limit(container, resource) : request(container, resource)).orElse(BigDecimal.ZERO))
                 .add(Amounts.of(pod.getOverhead(), resource).orElse(BigDecimal.ZERO));
     }
 
@@ -93,7 +93,6 @@ record PodUsage(PodSpec pod, NamespaceLimits defaults) {
     }
 
     private boolean isBestEffort() {
-        return Stream.of("cpu", "memory", "limits.cpu", "limits.memory")
-                .allMatch(name -> of(name).signum() == 0);
+        return Stream.of("cpu", "memory", "limits.cpu", "limits.memory").allMatch(name -> of(name).signum() == 0);
     }
 }

@@ -1,11 +1,5 @@
 package io.redtier.operator.backup;
 
-import java.math.BigDecimal;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.redtier.operator.admission.ResourceFit;
-import io.redtier.operator.admission.NamespaceLimits;
-import io.redtier.operator.admission.Amounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -13,7 +7,8 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -23,6 +18,9 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.crds.storage.S3Destination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.admission.Amounts;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
@@ -30,6 +28,7 @@ import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.redtier.operator.webhook.SidecarImage;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,22 +55,26 @@ final class BackupContainer {
     private static final Set<String> FILES = Set.of("auth", TlsPods.VOLUME);
 
     private static final ResourceRequirements FALLBACK = ResourceFit.fallback("50m", "1", "128Mi", "512Mi");
-private static final long MAX_HEAP_MEBIBYTES = 320;
+    private static final long MAX_HEAP_MEBIBYTES = 320;
 
-private final RedisCluster cluster;
+    private final RedisCluster cluster;
     private final PodSpec dataPod;
     private final BackupDestination destination;
     private final InjectionSettings settings;
-private final NamespaceLimits limits;
+    private final NamespaceLimits limits;
 
     /** @param redis the StatefulSet of the data pods */
     BackupContainer(
-            RedisCluster cluster, StatefulSet redis, BackupDestination destination, InjectionSettings settings, NamespaceLimits limits) {
+            RedisCluster cluster,
+            StatefulSet redis,
+            BackupDestination destination,
+            InjectionSettings settings,
+            NamespaceLimits limits) {
         this.cluster = cluster;
         this.dataPod = redis.getSpec().getTemplate().getSpec();
         this.destination = destination;
         this.settings = settings;
-this.limits = limits.forPod(dataPod);
+        this.limits = limits.forPod(dataPod);
     }
 
     /** A pod that has all volumes which its containers name. */
@@ -129,8 +132,15 @@ this.limits = limits.forPod(dataPod);
      * @param more what it is told beside where backups are
      * @param given the resources that the spec sets; may be null
      */
-Container container(String command, Map<String, Object> more, ResourceRequirements given) {
-ResourceRequirements resources = fit(given == null ? new ResourceRequirementsBuilder(FALLBACK).removeFromLimits(Amounts.CPU).build() : given, given, FALLBACK);
+    Container container(String command, Map<String, Object> more, ResourceRequirements given) {
+        ResourceRequirements resources = fit(
+                given == null
+                        ? new ResourceRequirementsBuilder(FALLBACK)
+                                .removeFromLimits(Amounts.CPU)
+                                .build()
+                        : given,
+                given,
+                FALLBACK);
         Map<String, Object> configuration = new LinkedHashMap<>();
         configuration.put("destination", storage());
         configuration.putAll(more);
@@ -147,7 +157,13 @@ ResourceRequirements resources = fit(given == null ? new ResourceRequirementsBui
                         volume.getName().equals(STORAGE) ? null : Boolean.TRUE)));
         return SidecarImage.container(command, settings)
                 .withCommand(
-                        "java", "-Xmx" + heapMebibytes(resources) + "m", "-Xss512k", "-XX:+UseSerialGC", "-jar", "/deployments/sidecar.jar", command)
+                        "java",
+                        "-Xmx" + heapMebibytes(resources) + "m",
+                        "-Xss512k",
+                        "-XX:+UseSerialGC",
+                        "-jar",
+                        "/deployments/sidecar.jar",
+                        command)
                 .withEnv(environment(Serialization.asJson(configuration)))
                 .withVolumeMounts(mounts)
                 .withResources(resources)
@@ -155,18 +171,19 @@ ResourceRequirements resources = fit(given == null ? new ResourceRequirementsBui
     }
 
     /** Fits the resources of a container of this pod to the namespace; see {@link ResourceFit}. */
-ResourceRequirements fit(ResourceRequirements current, ResourceRequirements given, ResourceRequirements fallback) {
-return new ResourceFit(limits, given, fallback).apply(current);
-}
+    ResourceRequirements fit(ResourceRequirements current, ResourceRequirements given, ResourceRequirements fallback) {
+        return new ResourceFit(limits, given, fallback).apply(current);
+    }
 
-/** The JVM needs the remaining three eighths of the limit outside its heap. */
-private static long heapMebibytes(ResourceRequirements resources) {
-return Amounts.limit(resources, Amounts.MEMORY).map(BigDecimal::longValue)
-.map(bytes -> Math.min(MAX_HEAP_MEBIBYTES, (bytes >> 20) * 5 / 8))
-.orElse(MAX_HEAP_MEBIBYTES);
-}
+    /** The JVM needs the remaining three eighths of the limit outside its heap. */
+    private static long heapMebibytes(ResourceRequirements resources) {
+        return Amounts.limit(resources, Amounts.MEMORY)
+                .map(BigDecimal::longValue)
+                .map(bytes -> Math.min(MAX_HEAP_MEBIBYTES, (bytes >> 20) * 5 / 8))
+                .orElse(MAX_HEAP_MEBIBYTES);
+    }
 
-private boolean hasTls() {
+    private boolean hasTls() {
         return ClusterSpec.servesTls(cluster)
                 && redis().getVolumeMounts().stream()
                         .anyMatch(mount -> mount.getMountPath().equals(TlsDirectives.DIRECTORY));

@@ -1,8 +1,5 @@
 package io.redtier.operator.backup;
 
-import io.redtier.crds.rediscluster.BackupSpec;
-import io.redtier.operator.rediscluster.resources.DefaultRequests;
-import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -14,11 +11,14 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
+import io.redtier.operator.rediscluster.resources.DefaultRequests;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.webhook.InjectionSettings;
 import java.time.Duration;
@@ -68,7 +68,12 @@ public final class BackupJob {
 
     /** @param redis the StatefulSet of the data pods */
     public static Job desired(
-            RedisBackup backup, RedisCluster cluster, StatefulSet redis, Order order, InjectionSettings settings, NamespaceLimits limits) {
+            RedisBackup backup,
+            RedisCluster cluster,
+            StatefulSet redis,
+            Order order,
+            InjectionSettings settings,
+            NamespaceLimits limits) {
         BackupContainer tool = new BackupContainer(cluster, redis, order.destination(), settings, limits);
         // The RedisCluster's network policy is theirs, too.
         Map<String, String> labels =
@@ -133,7 +138,10 @@ public final class BackupJob {
                         })
                         .toList());
         configuration.put("expired", order.expired());
-        return tool.container(CONTAINER, configuration, spec(cluster).map(BackupSpec::getResources).orElse(null));
+        return tool.container(
+                CONTAINER,
+                configuration,
+                spec(cluster).map(BackupSpec::getResources).orElse(null));
     }
 
     /** Returns the resources of a data pod with disk space for one snapshot, which is rarely larger than its data in memory. */
@@ -156,17 +164,21 @@ public final class BackupJob {
     }
 
     private static Optional<BackupSpec> spec(RedisCluster cluster) {
-return Optional.ofNullable(cluster.getSpec().getBackup());
-}
+        return Optional.ofNullable(cluster.getSpec().getBackup());
+    }
 
-private static ResourceRequirements verifyResources(BackupContainer tool, RedisCluster cluster) {
-Optional<ResourceRequirements> given = spec(cluster).map(BackupSpec::getVerifyResources);
-ResourceRequirements base = given.orElse(tool.redis().getResources());
-return tool.fit(NodeMemoryLimit.recentPeak(cluster).map(bytes -> withRoomFor(bytes, base)).orElse(base),
-given.orElse(cluster.getSpec().getResources()), DefaultRequests.fallback(cluster));
-}
+    private static ResourceRequirements verifyResources(BackupContainer tool, RedisCluster cluster) {
+        Optional<ResourceRequirements> given = spec(cluster).map(BackupSpec::getVerifyResources);
+        ResourceRequirements base = given.orElse(tool.redis().getResources());
+        return tool.fit(
+                NodeMemoryLimit.recentPeak(cluster)
+                        .map(bytes -> withRoomFor(bytes, base))
+                        .orElse(base),
+                given.orElse(cluster.getSpec().getResources()),
+                DefaultRequests.fallback(cluster));
+    }
 
-private static Container verify(Container redis, int shards, ResourceRequirements resources) {
+    private static Container verify(Container redis, int shards, ResourceRequirements resources) {
         // Figures of the container called redis are not to be had here.
         List<EnvVar> environment = new ArrayList<>(redis.getEnv().stream()
                 .filter(variable -> variable.getValueFrom() == null

@@ -2,10 +2,10 @@ package io.redtier.operator.backup;
 
 import static io.redtier.operator.status.StatusCondition.isFalse;
 
-import io.redtier.operator.admission.PodAdmission;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.redtier.crds.backup.BackupPhase;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.status.StatusCondition;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +24,8 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
     /** @param snapshots what the pod says of itself while it runs */
     static JobProgress of(Job job, PodWords pods, Optional<SnapshotProgress> snapshots) {
         Optional<String> words = pods.wasOomKilled(BackupJob.CONTAINER)
-? Optional.of("the backup container was OOM-killed; raise spec.backup.resources.limits.memory")
-: pods.last(BackupJob.CONTAINER);
+                ? Optional.of("the backup container was OOM-killed; raise spec.backup.resources.limits.memory")
+                : pods.last(BackupJob.CONTAINER);
         return ended(job, words)
                 .or(() -> unverifiable(pods))
                 .map(failure -> new JobProgress(BackupPhase.Failed, failure, Optional.empty()))
@@ -33,12 +33,17 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
     }
 
     /** Returns the progress of a Job whose pod the API server rejects with this message. */
-JobProgress rejected(String message) {
-return new JobProgress(phase == BackupPhase.Failed ? phase : BackupPhase.Pending,
-isFalse(VERIFIED, PodAdmission.REJECTED, message + ". Change spec.backup.resources, spec.backup.verifyResources or the rule"), Optional.empty());
-}
+    JobProgress rejected(String message) {
+        return new JobProgress(
+                phase == BackupPhase.Failed ? phase : BackupPhase.Pending,
+                isFalse(
+                        VERIFIED,
+                        PodAdmission.REJECTED,
+                        message + ". Change spec.backup.resources, spec.backup.verifyResources or the rule"),
+                Optional.empty());
+    }
 
-private static JobProgress underWay(PodWords pods, Optional<String> words, Optional<SnapshotProgress> snapshots) {
+    private static JobProgress underWay(PodWords pods, Optional<String> words, Optional<SnapshotProgress> snapshots) {
         boolean stored = snapshots.filter(SnapshotProgress::isStored).isPresent();
         String trouble = pods.obstacle()
                 .or(() -> words.map(why -> "retrying after an error: " + why))

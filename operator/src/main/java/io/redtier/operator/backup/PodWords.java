@@ -95,10 +95,15 @@ public final class PodWords {
                 .findFirst();
     }
 
-/** Returns whether the container was OOM-killed in the latest pod in which it has terminated. */
-boolean wasOomKilled(String container) {
-return containers(container).stream().map(ContainerStatus::getState).filter(Objects::nonNull)
-.map(ContainerState::getTerminated).filter(Objects::nonNull).findFirst()
-.filter(end -> "OOMKilled".equals(end.getReason())).isPresent();
-}
+    /** Returns whether the container was OOM-killed in the latest pod in which it has terminated. */
+    boolean wasOomKilled(String container) {
+        return containers(container).stream()
+                .map(ContainerStatus::getState)
+                .filter(Objects::nonNull)
+                .map(ContainerState::getTerminated)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .filter(end -> "OOMKilled".equals(end.getReason()))
+                .isPresent();
+    }
 }

@@ -3,8 +3,6 @@ package io.redtier.operator.backup;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
-import io.redtier.operator.admission.FailedCreates;
-import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -28,6 +26,8 @@ import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupStatus;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.admission.FailedCreates;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.backup.BackupJob.Order;
 import io.redtier.operator.backup.BackupPlan.Obstacle;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -180,7 +180,14 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         status.setDestination(order.destination());
         status.setPath(order.path());
         try {
-            client.resource(new JobBuilder(BackupJob.desired(backup, cluster, redis, order, settings, NamespaceLimits.read(client, backup.getMetadata().getNamespace())))
+            client.resource(new JobBuilder(BackupJob.desired(
+                                    backup,
+                                    cluster,
+                                    redis,
+                                    order,
+                                    settings,
+                                    NamespaceLimits.read(
+                                            client, backup.getMetadata().getNamespace())))
                             .editMetadata()
                             .addToAnnotations(BEGINNING, Serialization.asJson(status))
                             .addToAnnotations(
@@ -251,9 +258,10 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                 pods.latest()
                         .flatMap(pod ->
                                 query.ask(pod, backup.getSpec().getClusterRef().getName())));
-if (!isActive(job) && (progress.phase() != BackupPhase.Failed || pods.latest().isEmpty())) {
-progress = FailedCreates.of(client, job, "").map(progress::rejected).orElse(progress);
-}
+        if (!isActive(job)
+                && (progress.phase() != BackupPhase.Failed || pods.latest().isEmpty())) {
+            progress = FailedCreates.of(client, job, "").map(progress::rejected).orElse(progress);
+        }
         RedisBackupStatus status = with(before, backup, progress.phase(), progress.condition());
         progress.detail().ifPresent(status::setProgress);
         return status;

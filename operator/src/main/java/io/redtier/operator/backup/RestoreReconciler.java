@@ -3,10 +3,7 @@ package io.redtier.operator.backup;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
-import io.redtier.operator.admission.FailedCreates;
-import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,6 +16,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RestoreSpec;
 import io.redtier.crds.rediscluster.RestoredStatus;
 import io.redtier.crds.storage.BackupDestination;
+import io.redtier.operator.admission.FailedCreates;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
@@ -32,7 +31,6 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Makes a new RedisCluster from a backup. Its pods wait until the operator has looked at that and found that they can hold it; then
@@ -136,8 +134,13 @@ public final class RestoreReconciler {
     /** Applies the Deployment that serves the backup; returns why it gets no pod. */
     private Optional<String> deploy(RedisCluster cluster, StatefulSet redis, Source source, KubernetesClient client) {
         try {
-            Deployment store = client.resource(
-                            RestoreServer.deployment(cluster, redis, source.destination(), source.path(), settings, NamespaceLimits.read(client, cluster.getMetadata().getNamespace())))
+            Deployment store = client.resource(RestoreServer.deployment(
+                            cluster,
+                            redis,
+                            source.destination(),
+                            source.path(),
+                            settings,
+                            NamespaceLimits.read(client, cluster.getMetadata().getNamespace())))
                     .forceConflicts()
                     .serverSideApply();
             return FailedCreates.of(store);

@@ -1,8 +1,7 @@
 package io.redtier.operator.backup;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -12,6 +11,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.webhook.InjectionSettings;
@@ -45,8 +45,9 @@ public final class RestoreServer {
             StatefulSet redis,
             BackupDestination destination,
             String path,
-            InjectionSettings settings, NamespaceLimits limits) {
-ResourceRequirements given = cluster.getSpec().getRestoreFrom().getResources();
+            InjectionSettings settings,
+            NamespaceLimits limits) {
+        ResourceRequirements given = cluster.getSpec().getRestoreFrom().getResources();
         BackupContainer tool = new BackupContainer(cluster, redis, destination, settings, limits);
         Map<String, Object> configuration = Map.of("path", path);
         return new DeploymentBuilder()
@@ -66,7 +67,9 @@ ResourceRequirements given = cluster.getSpec().getRestoreFrom().getResources();
                 .withNewMetadata()
                 .withLabels(labels(cluster))
                 .endMetadata()
-                .withSpec(tool.pod(tool.container(INSPECTION, configuration, given), tool.container(CONTAINER, configuration, given)))
+                .withSpec(tool.pod(
+                        tool.container(INSPECTION, configuration, given),
+                        tool.container(CONTAINER, configuration, given)))
                 .endTemplate()
                 .endSpec()
                 .build();

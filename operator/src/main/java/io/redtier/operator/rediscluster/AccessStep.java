@@ -1,33 +1,33 @@
 package io.redtier.operator.rediscluster;
 
-import java.util.List;
-import java.time.Clock;
-import io.redtier.operator.admission.PodAdmission;
-import io.redtier.operator.connection.PodOwnership;
-import io.redtier.operator.rediscluster.model.ClusterPods;
-import io.redtier.operator.rediscluster.model.ClusterNames;
-import io.redtier.operator.rediscluster.sizing.MemoryCondition;
-import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.admission.PodAdmission;
+import io.redtier.operator.connection.PodOwnership;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.execution.LongScripts;
 import io.redtier.operator.rediscluster.exporter.ExporterCondition;
 import io.redtier.operator.rediscluster.exporter.PodMonitors;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.observation.CertificateObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import io.redtier.operator.status.StatusCondition;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -42,8 +42,8 @@ final class AccessStep {
     private final ReferencedSecrets secrets;
     private final CertificateObservation certificates;
     private final PodMonitors monitors;
-private final RejectedPods rejected;
-private final Clock clock;
+    private final RejectedPods rejected;
+    private final Clock clock;
 
     private final Duration fileRefresh;
 
@@ -52,15 +52,17 @@ private final Clock clock;
             LongScripts scripts,
             ReferencedSecrets secrets,
             CertificateObservation certificates,
-            PodMonitors monitors, RejectedPods rejected, Clock clock,
+            PodMonitors monitors,
+            RejectedPods rejected,
+            Clock clock,
             Duration fileRefresh) {
         this.users = users;
         this.scripts = scripts;
         this.secrets = secrets;
         this.certificates = certificates;
         this.monitors = monitors;
-this.rejected = rejected;
-this.clock = clock;
+        this.rejected = rejected;
+        this.clock = clock;
 
         this.fileRefresh = fileRefresh;
     }
@@ -91,7 +93,8 @@ this.clock = clock;
                                 NodeSpread.condition(cluster, observed.pods()),
                                 MaintenanceStep.condition(
                                         cluster, window, state.observation().deferred()),
-                                metrics(cluster, context), memory(cluster, context))
+                                metrics(cluster, context),
+                                memory(cluster, context))
                         .flatMap(Optional::stream)
                         .toList(),
                 secrets,
@@ -107,15 +110,17 @@ this.clock = clock;
                 context.getSecondaryResources(StatefulSet.class),
                 context.getSecondaryResources(Pod.class),
                 ClusterSpec.isPaused(cluster) ? Optional.empty() : monitors.apply(cluster, context.getClient()));
-return exported.map(condition -> rejected.of(cluster, context).stream()
-.filter(rejection -> rejection.setName().equals(ClusterNames.exporter(cluster)))
-.map(rejection -> StatusCondition.isFalse(ExporterCondition.TYPE, PodAdmission.REJECTED, rejection.describe(cluster)))
-.findFirst()
-.orElse(condition));
+        return exported.map(condition -> rejected.of(cluster, context).stream()
+                .filter(rejection -> rejection.setName().equals(ClusterNames.exporter(cluster)))
+                .map(rejection -> StatusCondition.isFalse(
+                        ExporterCondition.TYPE, PodAdmission.REJECTED, rejection.describe(cluster)))
+                .findFirst()
+                .orElse(condition));
     }
 
-private Optional<StatusCondition> memory(RedisCluster cluster, Context<RedisCluster> context) {
-List<StatefulSet> owned = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
-return MemoryCondition.of(cluster, PodOwnership.pods(owned, context.getSecondaryResources(Pod.class)), clock.instant());
-}
+    private Optional<StatusCondition> memory(RedisCluster cluster, Context<RedisCluster> context) {
+        List<StatefulSet> owned = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
+        return MemoryCondition.of(
+                cluster, PodOwnership.pods(owned, context.getSecondaryResources(Pod.class)), clock.instant());
+    }
 }

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -62,6 +61,7 @@ import io.redtier.operator.rediscluster.resources.SentinelStatefulSet;
 import io.redtier.operator.rediscluster.resources.Services;
 import io.redtier.operator.rediscluster.resources.TlsSecrets;
 import io.redtier.operator.rediscluster.resources.UsersSecret;
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
 import io.redtier.operator.rediscluster.tls.Certificates;
@@ -225,14 +225,16 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 observer, execution, secrets, podTemplates, users, certificates, peaks, clock, settings.fileRefresh());
         this.config = new ConfigStep(liveConfig, observation, ImageSource.of(operator));
         RejectedPods rejected = new RejectedPods(memory, clock);
-this.resources = new ResourceStep(memory, rejected, clock, settings.progressDeadline());
+        this.resources = new ResourceStep(memory, rejected, clock, settings.progressDeadline());
         PodMonitors monitors = new PodMonitors(memory, operator.monitoring().labelMap(), clock, settings.usersResync());
         this.access = new AccessStep(
                 users,
                 scripts,
                 secrets,
                 new CertificateObservation(certificates, served, loaded, clock),
-                monitors, rejected, clock,
+                monitors,
+                rejected,
+                clock,
                 settings.fileRefresh());
         this.backups = new BackupStep(memory, images, clock);
         this.autoscaling = new AutoscalingStep(memory, clock, peaks);

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -17,6 +16,7 @@ import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.resources.AppliedInputs.Inputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.storage.UnboundClaims;
@@ -40,11 +40,11 @@ public final class ResourceStep {
     private final VolumeAnnotations notes;
     private final LoadingPods loads;
     private final AppliedInputs applied;
-private final RejectedPods rejected;
+    private final RejectedPods rejected;
 
     /** @param progressDeadline how long the first pod of a newer template may take to become ready */
     ResourceStep(ClusterMemory memory, RejectedPods rejected, Clock clock, Duration progressDeadline) {
-this.rejected = rejected;
+        this.rejected = rejected;
         this.clock = clock;
         this.progressDeadline = progressDeadline;
         this.volumes = new VolumeExpansion(memory, clock);
@@ -100,13 +100,15 @@ this.rejected = rejected;
 
     private RolloutProgress progress(RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {
         Rollout rollout = Rollout.of(cluster, context);
-RolloutProgress progress = rollout.rollingUpdate()
+        RolloutProgress progress = rollout.rollingUpdate()
                 .progress(
                         nodes.primaries(),
                         loads.with(cluster.getMetadata().getUid(), nodes.loading(), progressDeadline),
                         progressDeadline,
                         clock.instant());
-return new RolloutProgress(progress.failure().or(() -> rollout.failure(rejected.of(cluster, context), nodes.primaries())), progress.complete());
+        return new RolloutProgress(
+                progress.failure().or(() -> rollout.failure(rejected.of(cluster, context), nodes.primaries())),
+                progress.complete());
     }
 
     /**

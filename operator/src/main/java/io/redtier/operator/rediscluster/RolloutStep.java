@@ -1,28 +1,28 @@
 package io.redtier.operator.rediscluster;
 
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.redtier.operator.admission.PodAdmission;
-import io.redtier.operator.rediscluster.storage.VolumeClasses;
-import io.redtier.operator.rediscluster.model.ClusterNames;
-import io.redtier.operator.rediscluster.plan.Step;
-import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
-import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
+import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Adds to the plan which pods are to be replaced, and takes out what waits for the maintenance window. Thread-safe. */
@@ -31,11 +31,11 @@ final class RolloutStep {
     private final Clock clock;
     private final Duration progressDeadline;
     private final SpreadStep spread;
-private final RejectedPods rejected;
+    private final RejectedPods rejected;
 
     /** @param progressDeadline how long a pod may take to serve */
     RolloutStep(ClusterMemory memory, RejectedPods rejected, Clock clock, Duration progressDeadline) {
-this.rejected = rejected;
+        this.rejected = rejected;
         this.clock = clock;
         this.progressDeadline = progressDeadline;
         this.spread = new SpreadStep(memory, clock);
@@ -52,36 +52,39 @@ this.rejected = rejected;
                 .defer(maintenance.topology())
                 .with(rollout.rollingUpdate(), maintenance.window(), progressDeadline, clock.instant())
                 .withDeferred(maintenance.changes(cluster, context));
-ReplacementCheck check = ReplacementCheck.of(cluster, context);
-Map<Step, String> withheld = new LinkedHashMap<>();
-if (!ClusterSpec.isPaused(cluster)) {
-planned.plan().steps().forEach(step -> check.ofStep(step).ifPresent(why -> withheld.put(step, why)));
-}
-ClusterObservation nodes = planned.withhold(withheld.keySet()).with(ClusterSpec.failoverRequest(cluster, clock.instant()));
-// The remark about StorageClasses is permanent, and must not hide a rejection.
-Optional<BlockingError> error = specError.filter(found -> !found.reason().equals(VolumeClasses.OTHER_CLASS))
-.or(() -> rejection(cluster, check, withheld.values(), context))
-.or(() -> specError);
+        ReplacementCheck check = ReplacementCheck.of(cluster, context);
+        Map<Step, String> withheld = new LinkedHashMap<>();
+        if (!ClusterSpec.isPaused(cluster)) {
+            planned.plan().steps().forEach(step -> check.ofStep(step).ifPresent(why -> withheld.put(step, why)));
+        }
+        ClusterObservation nodes =
+                planned.withhold(withheld.keySet()).with(ClusterSpec.failoverRequest(cluster, clock.instant()));
+        // The remark about StorageClasses is permanent, and must not hide a rejection.
+        Optional<BlockingError> error = specError
+                .filter(found -> !found.reason().equals(VolumeClasses.OTHER_CLASS))
+                .or(() -> rejection(cluster, check, withheld.values(), context))
+                .or(() -> specError);
         ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods());
         return state.isHealthy()
                         && !state.rollingOut()
                         && !ClusterSpec.isPaused(cluster)
                         && maintenance.window().allows(Disruption.POD_RESTART)
                 ? spread.next(cluster, seen.pods(), rollout.rollingUpdate(), context.getClient())
-.filter(step -> check.ofStep(step).isEmpty())
+                        .filter(step -> check.ofStep(step).isEmpty())
                         .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods()))
                         .orElse(state)
                 : state;
     }
 
-/** Returns the rejection of a Redis or sentinel pod: first of a missing pod, then of a future pod. */
-private Optional<BlockingError> rejection(RedisCluster cluster, ReplacementCheck check, Collection<String> withheld, Context<RedisCluster> context) {
-return rejected.of(cluster, context).stream()
-.filter(rejection -> !rejection.setName().equals(ClusterNames.exporter(cluster)))
-.map(rejection -> rejection.describe(cluster))
-.findFirst()
-.or(check::keptTemplate)
-.or(() -> withheld.stream().findFirst())
-.map(message -> new BlockingError(PodAdmission.REJECTED, message));
-}
+    /** Returns the rejection of a Redis or sentinel pod: first of a missing pod, then of a future pod. */
+    private Optional<BlockingError> rejection(
+            RedisCluster cluster, ReplacementCheck check, Collection<String> withheld, Context<RedisCluster> context) {
+        return rejected.of(cluster, context).stream()
+                .filter(rejection -> !rejection.setName().equals(ClusterNames.exporter(cluster)))
+                .map(rejection -> rejection.describe(cluster))
+                .findFirst()
+                .or(check::keptTemplate)
+                .or(() -> withheld.stream().findFirst())
+                .map(message -> new BlockingError(PodAdmission.REJECTED, message));
+    }
 }

@@ -1,7 +1,5 @@
 package io.redtier.operator.webhook;
 
-import java.util.Optional;
-import io.redtier.operator.admission.NamespaceLimits;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,10 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.zjsonpatch.JsonDiff;
+import io.redtier.operator.admission.NamespaceLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.UUID;
 import org.jboss.logging.Logger;
 
@@ -66,19 +66,22 @@ public class AdmissionReviews {
     }
 
     /** Returns the namespace whose limits apply to the reviewed pod; empty for the operator's self-test. */
-static Optional<String> namespace(String review) throws JsonProcessingException {
-JsonNode request = JSON.readTree(review).path("request");
-return Optional.of(request.path("namespace").asText())
-.filter(name -> !name.isEmpty() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
-}
+    static Optional<String> namespace(String review) throws JsonProcessingException {
+        JsonNode request = JSON.readTree(review).path("request");
+        return Optional.of(request.path("namespace").asText())
+                .filter(name -> !name.isEmpty() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
+    }
 
-private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits) throws JsonProcessingException {
+    private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits)
+            throws JsonProcessingException {
         Pod asked = serialization.unmarshal(request.path("object").toString(), Pod.class);
         // Of the same model, so that the patch holds only what is changed.
         JsonNode before = JSON.readTree(serialization.asJson(asked));
         Injection injection = Injection.of(
                 asked,
-                request.path("namespace").asText(), limits, settings,
+                request.path("namespace").asText(),
+                limits,
+                settings,
                 UUID.randomUUID().toString());
         if (mayDeny && injection.isRequired() && injection.refusal() != null) {
             deny(response, injection.refusal());

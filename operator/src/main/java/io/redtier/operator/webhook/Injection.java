@@ -1,7 +1,5 @@
 package io.redtier.operator.webhook;
 
-import java.util.stream.Stream;
-import io.redtier.operator.admission.NamespaceLimits;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -10,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Injects what a pod asks for: with the label {@code redtier.io/inject: "true"} or {@code required} the sidecar, with
@@ -43,11 +43,12 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
      * @param quietToken a text that no other pod has, which lets this one's hooks ask its sidecar
      */
     public static Injection of(Pod asked, String namespace, InjectionSettings settings, String quietToken) {
-return of(asked, namespace, NamespaceLimits.NONE, settings, quietToken);
-}
+        return of(asked, namespace, NamespaceLimits.NONE, settings, quietToken);
+    }
 
-/** Returns the injection with a sidecar that fits the limits of the namespace. */
-static Injection of(Pod asked, String namespace, NamespaceLimits limits, InjectionSettings settings, String quietToken) {
+    /** Returns the injection with a sidecar that fits the limits of the namespace. */
+    static Injection of(
+            Pod asked, String namespace, NamespaceLimits limits, InjectionSettings settings, String quietToken) {
         Map<String, String> labels = asked.getMetadata().getLabels();
         String mode = labels == null ? "" : labels.getOrDefault(LABEL, "");
         if (!asksForSidecar(mode) && !mode.equals(MOUNT)) {
@@ -83,11 +84,13 @@ static Injection of(Pod asked, String namespace, NamespaceLimits limits, Injecti
         before.addAll(pod.getSpec().getInitContainers());
         pod.getSpec().setInitContainers(before);
         SidecarResources resources = SidecarResources.of(pod);
-resources.applyTo(pod, sidecar, limits, settings);
-letPull(pod, settings);
+        resources.applyTo(pod, sidecar, limits, settings);
+        letPull(pod, settings);
         return new Injection(
                 pod,
-                Stream.concat(annotations.mistakes().stream(), resources.mistakes().stream()).map(why -> "Redtier: " + why).toList(),
+                Stream.concat(annotations.mistakes().stream(), resources.mistakes().stream())
+                        .map(why -> "Redtier: " + why)
+                        .toList(),
                 null);
     }
 

@@ -1,16 +1,16 @@
 package io.redtier.operator.webhook;
 
-import io.vertx.core.Future;
-import java.time.Duration;
-import io.redtier.operator.admission.NamespaceLimitsCache;
-import io.redtier.operator.admission.NamespaceLimits;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.webhook.SidecarAnnotations.TrustedProxies;
+import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.time.Duration;
 import org.jboss.logging.Logger;
 
 /**
@@ -27,15 +27,15 @@ public class InjectionRoute {
     private static final long MAX_BODY = 3 << 20;
 
     /** Without the limits in time, the sidecar keeps its defaults. If admission rejects them, the pod's controller retries. */
-private static final Duration LIMITS_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration LIMITS_TIMEOUT = Duration.ofMillis(500);
 
-private final AdmissionReviews reviews;
-private final NamespaceLimitsCache limits;
+    private final AdmissionReviews reviews;
+    private final NamespaceLimitsCache limits;
 
     private final InjectionSettings settings;
 
     public InjectionRoute(AdmissionReviews reviews, NamespaceLimitsCache limits, InjectionSettings settings) {
-this.limits = limits;
+        this.limits = limits;
         this.reviews = reviews;
         this.settings = settings;
     }
@@ -70,20 +70,22 @@ this.limits = limits;
     }
 
     private void review(RoutingContext context, boolean mayDeny) {
-limitsFor(context).onSuccess(found -> answer(context, mayDeny, found));
-}
+        limitsFor(context).onSuccess(found -> answer(context, mayDeny, found));
+    }
 
-private Future<NamespaceLimits> limitsFor(RoutingContext context) {
-try {
-return AdmissionReviews.namespace(context.body().asString())
-.map(name -> Future.fromCompletionStage(limits.getOrNone(name, LIMITS_TIMEOUT), context.vertx().getOrCreateContext()))
-.orElseGet(() -> Future.succeededFuture(NamespaceLimits.NONE));
-} catch (JsonProcessingException | IllegalArgumentException e) {
-return Future.succeededFuture(NamespaceLimits.NONE); // the answer reports the invalid review
-}
-}
+    private Future<NamespaceLimits> limitsFor(RoutingContext context) {
+        try {
+            return AdmissionReviews.namespace(context.body().asString())
+                    .map(name -> Future.fromCompletionStage(
+                            limits.getOrNone(name, LIMITS_TIMEOUT),
+                            context.vertx().getOrCreateContext()))
+                    .orElseGet(() -> Future.succeededFuture(NamespaceLimits.NONE));
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            return Future.succeededFuture(NamespaceLimits.NONE); // the answer reports the invalid review
+        }
+    }
 
-private void answer(RoutingContext context, boolean mayDeny, NamespaceLimits found) {
+    private void answer(RoutingContext context, boolean mayDeny, NamespaceLimits found) {
         try {
             context.response()
                     .putHeader("Content-Type", "application/json")

@@ -1,9 +1,9 @@
 package io.redtier.operator.webhook;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.redtier.operator.admission.ResourceFit;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.operator.admission.ResourceFit;
 
 /** The image of the sidecar, which is also that of the gateway, and what it needs to run. Pure. */
 public final class SidecarImage {
@@ -36,8 +36,9 @@ public final class SidecarImage {
                 .endSecurityContext();
     }
 
-/** Returns the resources of a sidecar or gateway in a namespace that requires requests and limits. */
-public static ResourceRequirements fallback(InjectionSettings settings) {
-return ResourceFit.fallback(settings.cpuRequest(), settings.cpuLimit(), settings.memoryRequest(), settings.memoryLimit());
-}
+    /** Returns the resources of a sidecar or gateway in a namespace that requires requests and limits. */
+    public static ResourceRequirements fallback(InjectionSettings settings) {
+        return ResourceFit.fallback(
+                settings.cpuRequest(), settings.cpuLimit(), settings.memoryRequest(), settings.memoryLimit());
+    }
 }

@@ -23,8 +23,10 @@ import java.util.regex.Pattern;
  */
 record SidecarResources(ResourceRequirements given, List<String> mistakes) {
 
-    private static final Map<String, String> REQUESTS = Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-request", Amounts.MEMORY, "redtier.io/sidecar-memory-request");
-    private static final Map<String, String> LIMITS = Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-limit", Amounts.MEMORY, "redtier.io/sidecar-memory-limit");
+    private static final Map<String, String> REQUESTS =
+            Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-request", Amounts.MEMORY, "redtier.io/sidecar-memory-request");
+    private static final Map<String, String> LIMITS =
+            Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-limit", Amounts.MEMORY, "redtier.io/sidecar-memory-limit");
     private static final Pattern CPU = Pattern.compile("\\d{1,5}m|\\d{1,2}(\\.\\d{1,3})?");
     private static final Pattern MEMORY = Pattern.compile("\\d{1,6}(\\.\\d{1,3})?[MG]i?");
 

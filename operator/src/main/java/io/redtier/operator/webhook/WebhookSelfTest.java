@@ -28,9 +28,9 @@ final class WebhookSelfTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** The UID of the review. API servers use UUIDs. */
-static final String UID = "self";
+    static final String UID = "self";
 
-private static final String REVIEW = """
+    private static final String REVIEW = """
             {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
               "uid": "%s", "namespace": "self", "operation": "CREATE", "object": {
                 "apiVersion": "v1", "kind": "Pod",

@@ -33,7 +33,9 @@ class FailedCreatesTest {
     @Test
     void masksTheGeneratedPodNameOfAJob() {
         Event event = event(
-                1, "FailedCreate", "(combined from similar events): Error creating: pods \"b1-x7k2p\" is forbidden: no");
+                1,
+                "FailedCreate",
+                "(combined from similar events): Error creating: pods \"b1-x7k2p\" is forbidden: no");
 
         assertThat(FailedCreates.latest(List.of(event), "")).contains("pods \"b1-*\" is forbidden: no");
     }

@@ -18,7 +18,8 @@ public final class Namespaces {
     /** @param fields of one item of type Container */
     public static NamespaceLimits withRange(String fields) {
         return new NamespaceLimits(
-                List.of(Serialization.unmarshal("spec: {limits: [{type: Container, " + fields + "}]}", LimitRange.class)),
+                List.of(Serialization.unmarshal(
+                        "spec: {limits: [{type: Container, " + fields + "}]}", LimitRange.class)),
                 List.of());
     }
 

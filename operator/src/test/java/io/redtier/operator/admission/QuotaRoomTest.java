@@ -42,7 +42,8 @@ class QuotaRoomTest {
         NamespaceLimits limits = Namespaces.withQuotas(quota("team", "3Gi", "8Gi"));
 
         assertThat(QuotaRoom.rejection(limits, pod("3Gi"), Collections.nCopies(3, pod("1Gi")), Optional.empty()))
-                .contains("exceeded quota: team, needed to replace 3 pods: limits.memory=9Gi, limited: limits.memory=8Gi");
+                .contains(
+                        "exceeded quota: team, needed to replace 3 pods: limits.memory=9Gi, limited: limits.memory=8Gi");
     }
 
     @Test

@@ -44,23 +44,31 @@ class BackupResourcesTest {
     private PodSpec backup(NamespaceLimits limits) {
         Order order = new Order(VOLUME, "path", List.of(), List.of(), Duration.ofHours(1));
         return BackupJob.desired(Backups.byHand("one", "2026-01-01T00:00:00Z"), cluster, REDIS, order, SETTINGS, limits)
-                .getSpec().getTemplate().getSpec();
+                .getSpec()
+                .getTemplate()
+                .getSpec();
     }
 
     private PodSpec restore(NamespaceLimits limits) {
-        return RestoreServer.deployment(cluster, REDIS, VOLUME, "path", SETTINGS, limits).getSpec().getTemplate().getSpec();
+        return RestoreServer.deployment(cluster, REDIS, VOLUME, "path", SETTINGS, limits)
+                .getSpec()
+                .getTemplate()
+                .getSpec();
     }
 
     private static Stream<Container> containers(PodSpec... pods) {
-        return Stream.of(pods).flatMap(pod -> Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()));
+        return Stream.of(pods)
+                .flatMap(pod -> Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()));
     }
 
     @Test
     void everyContainerHasWhatAQuotaRequires() {
-        assertThat(containers(backup(Namespaces.STRICT), restore(Namespaces.STRICT))).hasSize(4).allSatisfy(container -> {
-            assertThat(container.getResources().getRequests()).containsKeys("cpu", "memory");
-            assertThat(container.getResources().getLimits()).containsKeys("cpu", "memory");
-        });
+        assertThat(containers(backup(Namespaces.STRICT), restore(Namespaces.STRICT)))
+                .hasSize(4)
+                .allSatisfy(container -> {
+                    assertThat(container.getResources().getRequests()).containsKeys("cpu", "memory");
+                    assertThat(container.getResources().getLimits()).containsKeys("cpu", "memory");
+                });
     }
 
     @Test
@@ -70,13 +78,22 @@ class BackupResourcesTest {
         cluster.getSpec().getRestoreFrom().setResources(resources("", "memory: 3Gi"));
 
         assertThat(containers(backup(NamespaceLimits.NONE), restore(NamespaceLimits.NONE))
-                .map(container -> container.getResources().getLimits().get("memory").toString()))
+                        .map(container -> container
+                                .getResources()
+                                .getLimits()
+                                .get("memory")
+                                .toString()))
                 .containsExactly("1Gi", "2Gi", "3Gi", "3Gi");
     }
 
     @Test
     void theHeapShrinksWithTheMemoryLimit() {
-        assertThat(backup(NamespaceLimits.NONE).getContainers().get(0).getCommand()).contains("-Xmx320m");
-        assertThat(backup(Namespaces.withRange("max: {memory: 256Mi}")).getContainers().get(0).getCommand()).contains("-Xmx160m");
+        assertThat(backup(NamespaceLimits.NONE).getContainers().get(0).getCommand())
+                .contains("-Xmx320m");
+        assertThat(backup(Namespaces.withRange("max: {memory: 256Mi}"))
+                        .getContainers()
+                        .get(0)
+                        .getCommand())
+                .contains("-Xmx160m");
     }
 }

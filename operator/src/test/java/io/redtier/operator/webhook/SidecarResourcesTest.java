@@ -38,7 +38,9 @@ class SidecarResourcesTest {
 
     @Test
     void fitsTheDefaultCpuLimitToALimitRange() {
-        assertThat(sidecar(inject(Namespaces.withRange("max: {cpu: 500m}"), "")).getLimits().get("cpu"))
+        assertThat(sidecar(inject(Namespaces.withRange("max: {cpu: 500m}"), ""))
+                        .getLimits()
+                        .get("cpu"))
                 .hasToString("500m");
     }
 
@@ -52,7 +54,14 @@ class SidecarResourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"memory-limit: 256m", "memory-limit: '256'", "cpu-limit: '0'", "cpu-request: lots", "cpu-limit: '500'"})
+    @ValueSource(
+            strings = {
+                "memory-limit: 256m",
+                "memory-limit: '256'",
+                "cpu-limit: '0'",
+                "cpu-request: lots",
+                "cpu-limit: '500'"
+            })
     void ignoresAnInvalidValueWithAWarning(String annotation) {
         Injection injection = inject(NamespaceLimits.NONE, "redtier.io/sidecar-" + annotation);
 

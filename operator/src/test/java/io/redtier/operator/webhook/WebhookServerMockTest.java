@@ -3,23 +3,23 @@ package io.redtier.operator.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Clock;
-import io.redtier.operator.admission.NamespaceLimitsCache;
-import io.redtier.operator.admission.NamespaceLimits;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.devcluster.apiserver.http.ServerCertificate;
 import io.redtier.operator.WebhookFiles;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -52,19 +52,20 @@ class WebhookServerMockTest {
                 .getConfigMapping(InjectionSettings.class);
         AdmissionReviews reviews = new AdmissionReviews(settings, new KubernetesSerialization()) {
             @Override
-            public String answer(String review, boolean mayDeny, NamespaceLimits limits) throws JsonProcessingException {
+            public String answer(String review, boolean mayDeny, NamespaceLimits limits)
+                    throws JsonProcessingException {
                 asked = true;
                 awaitQuietly(held);
                 return super.answer(review, mayDeny, limits);
             }
         };
         NamespaceLimitsCache noLimits = new NamespaceLimitsCache(null, Clock.systemUTC()) {
-@Override
-public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
-return CompletableFuture.completedFuture(NamespaceLimits.NONE);
-}
-};
-server = new WebhookServer(new InjectionRoute(reviews, noLimits, settings), settings, "127.0.0.1");
+            @Override
+            public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
+                return CompletableFuture.completedFuture(NamespaceLimits.NONE);
+            }
+        };
+        server = new WebhookServer(new InjectionRoute(reviews, noLimits, settings), settings, "127.0.0.1");
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

@@ -1,14 +1,11 @@
 package io.redtier.operator.rediscluster.exporter;
 
-import io.redtier.operator.admission.ResourceFit;
-import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
@@ -26,6 +23,8 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.OperatorConfig.RedisClusterSettings;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -64,13 +63,13 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
 
     private static final ResourceRequirements FALLBACK = ResourceFit.fallback("10m", "200m", "24Mi", "96Mi");
 
-private final RedisClusterSettings settings;
-private final NamespaceLimitsCache limits;
+    private final RedisClusterSettings settings;
+    private final NamespaceLimitsCache limits;
 
     public ExporterStatefulSet(OperatorConfig config, NamespaceLimitsCache limits) {
         super(StatefulSet.class, ClusterNames::exporter);
         this.settings = config.rediscluster();
-this.limits = limits;
+        this.limits = limits;
     }
 
     @Override
@@ -83,9 +82,12 @@ this.limits = limits;
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live()),
                 ClusterSpec.hasPassword(cluster) ? Optional.of(password(cluster, context)) : Optional.empty());
-new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), cluster.getSpec().getExporter().getResources(), FALLBACK)
-.applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.EXPORTER);
-return wanted;
+        new ResourceFit(
+                        limits.get(cluster.getMetadata().getNamespace()),
+                        cluster.getSpec().getExporter().getResources(),
+                        FALLBACK)
+                .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.EXPORTER);
+        return wanted;
     }
 
     /** What the Secret says: a pod that starts before the Secret is written would keep the previous one. */
@@ -227,7 +229,7 @@ return wanted;
             return given;
         }
         ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
-return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
+        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 
     private static boolean showsCertificate(RedisCluster cluster) {

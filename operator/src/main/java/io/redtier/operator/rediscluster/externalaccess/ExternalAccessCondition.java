@@ -3,14 +3,14 @@ package io.redtier.operator.rediscluster.externalaccess;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
-import io.redtier.operator.admission.PodAdmission;
-import io.redtier.operator.admission.FailedCreates;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.ExternalAccessType;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.admission.FailedCreates;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalHost;
@@ -71,14 +71,17 @@ public final class ExternalAccessCondition {
                 .anyMatch(deployment -> deployment.getStatus() != null
                         && deployment.getStatus().getReadyReplicas() != null
                         && deployment.getStatus().getReadyReplicas() > 0);
-Optional<String> rejection = context.getSecondaryResourcesAsStream(Deployment.class)
-.filter(deployment -> deployment.getMetadata().getName().equals(name))
-.flatMap(deployment -> FailedCreates.of(deployment).stream())
-.map(why -> why + ". Change spec.externalAccess.resources or the rule")
-.findFirst();
-if (rejection.isPresent()) {
-return Optional.of(ready ? isTrue(TYPE, PodAdmission.REJECTED, rejection.get()) : isFalse(TYPE, PodAdmission.REJECTED, rejection.get()));
-}
+        Optional<String> rejection = context.getSecondaryResourcesAsStream(Deployment.class)
+                .filter(deployment -> deployment.getMetadata().getName().equals(name))
+                .flatMap(deployment -> FailedCreates.of(deployment).stream())
+                .map(why -> why + ". Change spec.externalAccess.resources or the rule")
+                .findFirst();
+        if (rejection.isPresent()) {
+            return Optional.of(
+                    ready
+                            ? isTrue(TYPE, PodAdmission.REJECTED, rejection.get())
+                            : isFalse(TYPE, PodAdmission.REJECTED, rejection.get()));
+        }
         return Optional.of(
                 ready
                         ? isTrue(

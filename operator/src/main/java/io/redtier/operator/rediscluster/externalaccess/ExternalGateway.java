@@ -1,7 +1,5 @@
 package io.redtier.operator.rediscluster.externalaccess;
 
-import io.redtier.operator.admission.ResourceFit;
-import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -22,6 +20,8 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ExternalHost;
@@ -51,12 +51,12 @@ public class ExternalGateway extends OwnedResource<Deployment> {
     private static final String CERTIFICATE = "/etc/redtier/tls";
 
     private final InjectionSettings settings;
-private final NamespaceLimitsCache limits;
+    private final NamespaceLimitsCache limits;
 
     public ExternalGateway(InjectionSettings settings, NamespaceLimitsCache limits) {
         super(Deployment.class, ClusterNames::external);
         this.settings = settings;
-this.limits = limits;
+        this.limits = limits;
     }
 
     /** The labels that select its pods. */
@@ -76,9 +76,12 @@ this.limits = limits;
                 TlsDirectives.areOn(state.config().live())
                         ? Optional.of(state.config().live().get(TlsDirectives.CLIENTS))
                         : Optional.empty());
-new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), cluster.getSpec().getExternalAccess().getResources(), SidecarImage.fallback(settings))
-.applyTo(wanted.getSpec().getTemplate().getSpec(), COMPONENT);
-return wanted;
+        new ResourceFit(
+                        limits.get(cluster.getMetadata().getNamespace()),
+                        cluster.getSpec().getExternalAccess().getResources(),
+                        SidecarImage.fallback(settings))
+                .applyTo(wanted.getSpec().getTemplate().getSpec(), COMPONENT);
+        return wanted;
     }
 
     /** By which port clients get to each port of the Service. */

@@ -158,7 +158,7 @@ public final class ClusterSpec {
         complete.setFailoverTimeout(
                 Optional.ofNullable(given.getFailoverTimeout()).orElse("10s"));
         complete.setParallelSyncs(Optional.ofNullable(given.getParallelSyncs()).orElse(1));
-complete.setResources(given.getResources());
+        complete.setResources(given.getResources());
         return complete;
     }
 

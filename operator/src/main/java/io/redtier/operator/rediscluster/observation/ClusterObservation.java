@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.observation;
 
-import java.util.Collection;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
@@ -38,6 +37,7 @@ import io.redtier.operator.rediscluster.sharding.SlotOwnership;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -156,12 +156,14 @@ public record ClusterObservation(
     }
 
     /** Returns the same observation, with these steps moved from the plan to the steps that wait. */
-public ClusterObservation withhold(Collection<Step> steps) {
-return with(plan.steps().stream().filter(step -> !steps.contains(step)).toList(),
-Stream.concat(later.stream(), steps.stream()).toList(), approvalNeeded);
-}
+    public ClusterObservation withhold(Collection<Step> steps) {
+        return with(
+                plan.steps().stream().filter(step -> !steps.contains(step)).toList(),
+                Stream.concat(later.stream(), steps.stream()).toList(),
+                approvalNeeded);
+    }
 
-private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {
+    private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {
         return new ClusterObservation(
                 nodes,
                 new Plan(plan.primary(), steps, plan.problems()),

@@ -1,16 +1,10 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
-import io.redtier.operator.rediscluster.rollout.TemplateRollback;
-import io.redtier.operator.rediscluster.sizing.MemoryAdvice;
-import io.redtier.operator.admission.ResourceFit;
-import io.redtier.operator.admission.NamespaceLimits;
-import io.redtier.operator.admission.Amounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.LimitRange;
 import io.fabric8.kubernetes.api.model.LimitRangeItem;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -19,7 +13,13 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.admission.Amounts;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
 import io.redtier.operator.rediscluster.rollout.DeferredSettings;
+import io.redtier.operator.rediscluster.rollout.TemplateRollback;
+import io.redtier.operator.rediscluster.sizing.MemoryAdvice;
 import java.math.BigDecimal;
 import java.net.HttpURLConnection;
 import java.util.Collection;
@@ -39,8 +39,8 @@ public final class DefaultRequests {
     private static final String CPU = "cpu";
     private static final String MEMORY = "memory";
     private static final String LIMIT = "limits.";
-private static final String CPU_LIMIT = "1";
-private static final String LEAST_CPU = "100m";
+    private static final String CPU_LIMIT = "1";
+    private static final String LEAST_CPU = "100m";
     private static final String MEMORY_WITHOUT_MAXIMUM = "64Mi";
 
     /** Redis takes more than its data: for replicas, clients and fragments. */
@@ -55,12 +55,18 @@ private static final String LEAST_CPU = "100m";
             StatefulSet wanted, RedisCluster cluster, ImageSource images, Context<RedisCluster> context) {
         return DeferredSettings.add(
                 wanted,
-                PodTemplates.actual(wanted, context).filter(set -> images.isKept(wanted, set, cluster) && !hasNeverStarted(set)),
+                PodTemplates.actual(wanted, context)
+                        .filter(set -> images.isKept(wanted, set, cluster) && !hasNeverStarted(set)),
                 images.former(cluster),
                 () -> {
                     Map<String, String> latest = new TreeMap<>(images.settings(cluster));
-                    limits(cluster, context).map(ranges -> new NamespaceLimits(ranges, NamespaceLimits.readQuotas(context.getClient(), cluster.getMetadata().getNamespace())))
-.ifPresent(limits -> latest.putAll(fitted(wanted, cluster, limits)));
+                    limits(cluster, context)
+                            .map(ranges -> new NamespaceLimits(
+                                    ranges,
+                                    NamespaceLimits.readQuotas(
+                                            context.getClient(),
+                                            cluster.getMetadata().getNamespace())))
+                            .ifPresent(limits -> latest.putAll(fitted(wanted, cluster, limits)));
                     return latest;
                 },
                 (set, settings) -> ImageSource.put(put(set, settings), settings));
@@ -94,12 +100,16 @@ private static final String LEAST_CPU = "100m";
     /** Returns the settings for {@link #put}: the default requests, and the limits that the namespace requires. Pure. */
     static Map<String, String> fitted(StatefulSet wanted, RedisCluster cluster, NamespaceLimits limits) {
         ResourceRequirements given = cluster.getSpec().getResources();
-        PodSpec pod = put(wanted, of(cluster, limits.ranges())).getSpec().getTemplate().getSpec();
+        PodSpec pod = put(wanted, of(cluster, limits.ranges()))
+                .getSpec()
+                .getTemplate()
+                .getSpec();
         ResourceRequirements fitted = new ResourceFit(limits.forPod(pod), given, fallback(cluster))
                 .apply(pod.getContainers().get(0).getResources());
         Map<String, String> settings = new TreeMap<>();
         for (String resource : List.of(CPU, MEMORY)) {
-            if (Amounts.request(given, resource).isEmpty() && fitted.getRequests().containsKey(resource)) {
+            if (Amounts.request(given, resource).isEmpty()
+                    && fitted.getRequests().containsKey(resource)) {
                 settings.put(resource, fitted.getRequests().get(resource).toString());
             }
             if (Amounts.limit(given, resource).isEmpty() && fitted.getLimits().containsKey(resource)) {
@@ -116,7 +126,8 @@ private static final String LEAST_CPU = "100m";
                 LEAST_CPU,
                 CPU_LIMIT,
                 withOverhead(new Quantity(String.valueOf(maxMemory))),
-                Amounts.format(MEMORY, BigDecimal.valueOf(MemoryAdvice.of(cluster).limitFor(maxMemory))));
+                Amounts.format(
+                        MEMORY, BigDecimal.valueOf(MemoryAdvice.of(cluster).limitFor(maxMemory))));
     }
 
     /** Without pods, a new template restarts nothing. Admission may be rejecting the current template. */
@@ -175,7 +186,8 @@ private static final String LEAST_CPU = "100m";
         missing.keySet().removeAll(keys(given.getLimits()));
         Map<String, Quantity> limits = new TreeMap<>();
         for (String resource : List.of(CPU, MEMORY)) {
-            if (settings.containsKey(LIMIT + resource) && Amounts.limit(given, resource).isEmpty()) {
+            if (settings.containsKey(LIMIT + resource)
+                    && Amounts.limit(given, resource).isEmpty()) {
                 limits.put(resource, new Quantity(settings.get(LIMIT + resource)));
             }
         }

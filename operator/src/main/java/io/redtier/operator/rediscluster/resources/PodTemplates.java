@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
-import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import java.util.Optional;
@@ -34,11 +34,21 @@ public final class PodTemplates {
                         || (state.sentinelRestarts() && differ(set, wanted, TlsPods.TRUST)))
                 .isPresent();
         Optional<String> rejection = actual.filter(set -> !urgent)
-.flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
-StatefulSet chosen = TemplateRollback.decide(wanted, actual, state.progress(), ClusterSpec.approved(cluster), !state.restarts() && !urgent || rejection.isPresent());
-return rejection.filter(why -> TemplateRollback.waiting(chosen).isPresent())
-.map(why -> new StatefulSetBuilder(chosen).editMetadata().addToAnnotations(ReplacementCheck.REJECTED, why).endMetadata().build())
-.orElse(chosen);
+                .flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
+        StatefulSet chosen = TemplateRollback.decide(
+                wanted,
+                actual,
+                state.progress(),
+                ClusterSpec.approved(cluster),
+                !state.restarts() && !urgent || rejection.isPresent());
+        return rejection
+                .filter(why -> TemplateRollback.waiting(chosen).isPresent())
+                .map(why -> new StatefulSetBuilder(chosen)
+                        .editMetadata()
+                        .addToAnnotations(ReplacementCheck.REJECTED, why)
+                        .endMetadata()
+                        .build())
+                .orElse(chosen);
     }
 
     private static boolean differ(StatefulSet one, StatefulSet other, String podAnnotation) {

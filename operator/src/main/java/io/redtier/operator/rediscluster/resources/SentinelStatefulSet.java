@@ -1,12 +1,9 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.redtier.operator.admission.ResourceFit;
-import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -17,6 +14,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -40,13 +39,13 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
 
     private static final ResourceRequirements FALLBACK = ResourceFit.fallback("20m", "500m", "32Mi", "128Mi");
 
-private final ImageSource images;
-private final NamespaceLimitsCache limits;
+    private final ImageSource images;
+    private final NamespaceLimitsCache limits;
 
     public SentinelStatefulSet(OperatorConfig config, NamespaceLimitsCache limits) {
-super(StatefulSet.class, ClusterNames::sentinel);
-this.images = ImageSource.of(config);
-this.limits = limits;
+        super(StatefulSet.class, ClusterNames::sentinel);
+        this.images = ImageSource.of(config);
+        this.limits = limits;
     }
 
     @Override
@@ -56,8 +55,11 @@ this.limits = limits;
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(), certificate);
-new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), ClusterSpec.sentinel(cluster).getResources(), FALLBACK)
-.applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.SENTINEL);
+        new ResourceFit(
+                        limits.get(cluster.getMetadata().getNamespace()),
+                        ClusterSpec.sentinel(cluster).getResources(),
+                        FALLBACK)
+                .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.SENTINEL);
         certificate
                 .flatMap(serial -> Certificates.files(context))
                 .flatMap(TlsFiles::trustId)
@@ -134,10 +136,10 @@ new ResourceFit(limits.get(cluster.getMetadata().getNamespace()), ClusterSpec.se
     /** With a CPU limit where Redis has one, too: a quota may ask for one of every container. */
     private static ResourceRequirements resources(RedisCluster cluster) {
         ResourceRequirements given = ClusterSpec.sentinel(cluster).getResources();
-if (given != null) {
-return given;
-}
-ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
-return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
+        if (given != null) {
+            return given;
+        }
+        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
+        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 }

@@ -88,7 +88,8 @@ public record ReplacementCheck(
     private List<Pod> podsOf(StatefulSet set) {
         return pods.stream()
                 .filter(pod -> pod.hasOwnerReferenceFor(set.getMetadata().getUid()))
-                .sorted(Comparator.comparing((Pod pod) -> pod.getMetadata().getName().length())
+                .sorted(Comparator.comparing(
+                                (Pod pod) -> pod.getMetadata().getName().length())
                         .thenComparing(pod -> pod.getMetadata().getName())
                         .reversed())
                 .toList();

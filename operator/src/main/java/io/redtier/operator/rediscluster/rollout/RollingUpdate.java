@@ -274,10 +274,10 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     boolean canRollBack(Set<String> primaries) {
-return data.pods().stream().noneMatch(pod -> pod.isDone() && primaries.contains(pod.name()));
-}
+        return data.pods().stream().noneMatch(pod -> pod.isDone() && primaries.contains(pod.name()));
+    }
 
-private static Optional<String> failure(RollingPod pod, boolean late, Duration deadline) {
+    private static Optional<String> failure(RollingPod pod, boolean late, Duration deadline) {
         if (pod.failure().filter(PodStartFailure::lasting).isPresent()) {
             return Optional.of(pod.name() + " does not start, " + pod.failure().get());
         }

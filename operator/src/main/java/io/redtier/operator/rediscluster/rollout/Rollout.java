@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.rollout;
 
-import io.redtier.operator.rediscluster.rollout.RejectedPods.Rejection;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -8,6 +7,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.rollout.RejectedPods.Rejection;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
 import java.util.Collection;
 import java.util.List;
@@ -77,20 +77,24 @@ public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Ref
         return rollingUpdate.isUnderWay() || onTrial;
     }
 
-/**
- * Returns the failure of a new template whose pod was rejected after the pod that it replaces had been deleted.
- *
- * @param primaries names of the pods that are primaries
- */
-public Optional<String> failure(List<Rejection> rejections, Set<String> primaries) {
-return rejections.stream()
-.filter(rejection -> TemplateRollback.isOnTrial(rejection.set()))
-.filter(rejection -> rejection.ordinal() < TemplateRollback.settled(rejection.set()).orElse(Integer.MAX_VALUE))
-.filter(rejection -> rejection.setName().equals(rollingUpdate.sentinels().name())
-|| rejection.setName().equals(rollingUpdate.data().name()) && rollingUpdate.canRollBack(primaries))
-.map(Rejection::message)
-.findFirst();
-}
+    /**
+     * Returns the failure of a new template whose pod was rejected after the pod that it replaces had been deleted.
+     *
+     * @param primaries names of the pods that are primaries
+     */
+    public Optional<String> failure(List<Rejection> rejections, Set<String> primaries) {
+        return rejections.stream()
+                .filter(rejection -> TemplateRollback.isOnTrial(rejection.set()))
+                .filter(rejection -> rejection.ordinal()
+                        < TemplateRollback.settled(rejection.set()).orElse(Integer.MAX_VALUE))
+                .filter(rejection -> rejection
+                                .setName()
+                                .equals(rollingUpdate.sentinels().name())
+                        || rejection.setName().equals(rollingUpdate.data().name())
+                                && rollingUpdate.canRollBack(primaries))
+                .map(Rejection::message)
+                .findFirst();
+    }
 
     /**
      * Progress of a rollout. Immutable.

@@ -3,7 +3,6 @@ package io.redtier.operator.rediscluster.status;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
-import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
@@ -17,6 +16,7 @@ import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
@@ -158,16 +158,17 @@ public final class ClusterConditions {
     }
 
     /** Returns {@code condition}, unless it claims that the spec is applied while Redis has a lower maxmemory. */
-static StatusCondition unlessLowered(StatusCondition condition, List<StatusCondition> others) {
-return others.stream()
-.filter(other -> other.reason().equals(MemoryCondition.LOWERED))
-.filter(other -> condition.type().equals(CONFIGURATION_APPLIED) && condition.truth() == StatusCondition.Truth.TRUE)
-.map(other -> isFalse(CONFIGURATION_APPLIED, other.reason(), other.message()))
-.findFirst()
-.orElse(condition);
-}
+    static StatusCondition unlessLowered(StatusCondition condition, List<StatusCondition> others) {
+        return others.stream()
+                .filter(other -> other.reason().equals(MemoryCondition.LOWERED))
+                .filter(other -> condition.type().equals(CONFIGURATION_APPLIED)
+                        && condition.truth() == StatusCondition.Truth.TRUE)
+                .map(other -> isFalse(CONFIGURATION_APPLIED, other.reason(), other.message()))
+                .findFirst()
+                .orElse(condition);
+    }
 
-private static StatusCondition topologyHealthy(ClusterState found) {
+    private static StatusCondition topologyHealthy(ClusterState found) {
         return found.shortcomings().isEmpty()
                 ? isTrue(TOPOLOGY_HEALTHY, "Complete", "every Redis node has its expected role")
                 : isFalse(TOPOLOGY_HEALTHY, "Incomplete", String.join("; ", found.shortcomings()));

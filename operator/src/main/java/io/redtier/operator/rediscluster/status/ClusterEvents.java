@@ -1,8 +1,5 @@
 package io.redtier.operator.rediscluster.status;
 
-import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
-import io.redtier.operator.admission.PodAdmission;
-import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.rediscluster.AutoscalingStatus;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -11,6 +8,7 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.acl.PasswordConsent;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.backup.BackupSchedule;
 import io.redtier.operator.backup.RestoreReconciler;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
@@ -18,6 +16,7 @@ import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SetConfig;
 import io.redtier.operator.rediscluster.exporter.ExporterCondition;
+import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
@@ -32,6 +31,7 @@ import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import io.redtier.operator.rediscluster.sharding.Resharding;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.storage.VolumeExpansion;
 import io.redtier.operator.rediscluster.tls.CertificateCondition;
 import io.redtier.operator.rediscluster.tls.Certificates;
@@ -116,7 +116,8 @@ public class ClusterEvents {
                         BlockingErrors.APPLY_REFUSED,
                         BlockingErrors.NAME_TAKEN,
                         ClusterConditions.ROLLOUT_FAILED,
-                        ClusterConditions.PODS_FAILING, PodAdmission.REJECTED,
+                        ClusterConditions.PODS_FAILING,
+                        PodAdmission.REJECTED,
                         SoleCopies.REASON,
                         VolumeExpansion.REFUSED),
                 all);
@@ -137,8 +138,8 @@ public class ClusterEvents {
                 List.of(ExporterCondition.FAILING, ExporterCondition.UNMONITORED, PodAdmission.REJECTED),
                 all);
         condition(before, now, ExternalAccessCondition.TYPE, List.of(PodAdmission.REJECTED), all);
-condition(before, now, MemoryCondition.TYPE, MemoryCondition.REASONS, all);
-condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
+        condition(before, now, MemoryCondition.TYPE, MemoryCondition.REASONS, all);
+        condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
         condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
         condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE), all);
         condition(before, now, BindingRights.TYPE, List.of(BindingRights.UNRESTRICTED), all);

@@ -63,7 +63,7 @@ final class StatusBuilder {
         status.setPhase(phase(cluster, found, before));
         List<StatusCondition> conditions = new ArrayList<>(ClusterConditions.of(cluster, found, before));
         conditions.replaceAll(condition -> ClusterConditions.unlessLowered(condition, more));
-conditions.addAll(more);
+        conditions.addAll(more);
         List<String> values = new ArrayList<>(
                 ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
         values.addAll(doubts);

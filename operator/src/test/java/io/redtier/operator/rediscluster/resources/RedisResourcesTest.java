@@ -38,7 +38,10 @@ class RedisResourcesTest {
 
     private StatefulSet apply(Optional<StatefulSet> actual, Supplier<Map<String, String>> settings) {
         return TemplateRollback.decide(
-                DeferredSettings.add(wanted(), actual, settings, DefaultRequests::put), actual, RolloutProgress.none(), "");
+                DeferredSettings.add(wanted(), actual, settings, DefaultRequests::put),
+                actual,
+                RolloutProgress.none(),
+                "");
     }
 
     @Test
@@ -56,7 +59,16 @@ class RedisResourcesTest {
     void overridesADefaultLimitThatIsTooLowForMaxMemory() {
         StatefulSet set = DefaultRequests.put(wanted(), fitted(SMALL_DEFAULT));
 
-        assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getResources().getLimits().get("memory").getNumericalAmount().longValue())
+        assertThat(set.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0)
+                        .getResources()
+                        .getLimits()
+                        .get("memory")
+                        .getNumericalAmount()
+                        .longValue())
                 .isEqualTo(MemoryAdvice.of(cluster).limitFor(512 << 20));
     }
 
@@ -74,7 +86,12 @@ class RedisResourcesTest {
 
         StatefulSet after = apply(Optional.of(before), () -> fitted(SMALL_DEFAULT));
 
-        assertThat(after.getSpec().getTemplate().getSpec().getContainers().get(0).getResources())
+        assertThat(after.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0)
+                        .getResources())
                 .isEqualTo(Namespaces.resources("cpu: 100m", "memory: 3Gi"));
     }
 }

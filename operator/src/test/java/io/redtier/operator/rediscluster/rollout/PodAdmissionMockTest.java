@@ -44,7 +44,9 @@ class PodAdmissionMockTest {
     private final RedisCluster cluster = Specs.standalone();
     private final ManualClock clock = new ManualClock(RollingSets.NOW);
     private final StatefulSet proven = decide(
-            wanted("1Gi"), decide(wanted("1Gi"), null, RolloutProgress.none()), new RolloutProgress(Optional.empty(), Set.of("shop")));
+            wanted("1Gi"),
+            decide(wanted("1Gi"), null, RolloutProgress.none()),
+            new RolloutProgress(Optional.empty(), Set.of("shop")));
     private final StatefulSet onTrial = decide(wanted("2Gi"), proven, RolloutProgress.none());
 
     @Test
@@ -91,11 +93,17 @@ class PodAdmissionMockTest {
 
     @Test
     void rollsBackWhenOnlyTheControllerIsRejected() {
-        server.expect().post().withPath(NAMESPACE + "pods?dryRun=All").andReturn(201, pod()).always();
+        server.expect()
+                .post()
+                .withPath(NAMESPACE + "pods?dryRun=All")
+                .andReturn(201, pod())
+                .always();
         server.expect()
                 .get()
                 .withPath(NAMESPACE + "events?fieldSelector=involvedObject.uid%3Ds1")
-                .andReturn(200, new EventListBuilder()
+                .andReturn(
+                        200,
+                        new EventListBuilder()
                                 .withItems(new EventBuilder()
                                         .withReason("FailedCreate")
                                         .withMessage("create Pod shop-0 in StatefulSet shop failed error: denied")
@@ -103,10 +111,13 @@ class PodAdmissionMockTest {
                                 .build())
                 .always();
 
-        Optional<String> failure = Rollout.of(cluster, List.of(onTrial), List.of()).failure(missing(onTrial), Set.of());
+        Optional<String> failure =
+                Rollout.of(cluster, List.of(onTrial), List.of()).failure(missing(onTrial), Set.of());
 
         assertThat(failure).contains("denied");
-        assertThat(decide(wanted("2Gi"), onTrial, new RolloutProgress(failure, Set.of())).getSpec().getTemplate())
+        assertThat(decide(wanted("2Gi"), onTrial, new RolloutProgress(failure, Set.of()))
+                        .getSpec()
+                        .getTemplate())
                 .isEqualTo(proven.getSpec().getTemplate());
     }
 
@@ -117,7 +128,8 @@ class PodAdmissionMockTest {
         List<Rejection> rejections = missing(proven);
 
         assertThat(rejections).extracting(Rejection::message).containsExactly(TOO_LARGE);
-        assertThat(Rollout.of(cluster, List.of(proven), List.of()).failure(rejections, Set.of())).isEmpty();
+        assertThat(Rollout.of(cluster, List.of(proven), List.of()).failure(rejections, Set.of()))
+                .isEmpty();
     }
 
     private List<Rejection> missing(StatefulSet set) {
@@ -134,22 +146,37 @@ class PodAdmissionMockTest {
     }
 
     private void dryRun(int code, String message) {
-        server.expect().post().withPath(NAMESPACE + "pods?dryRun=All").andReturn(code, status(code, message)).always();
+        server.expect()
+                .post()
+                .withPath(NAMESPACE + "pods?dryRun=All")
+                .andReturn(code, status(code, message))
+                .always();
     }
 
     private void denyAll(String... paths) {
         for (String path : paths) {
-            server.expect().withPath(NAMESPACE + path).andReturn(403, status(403, "User \"operator\" cannot use resource \"" + path + "\"")).always();
+            server.expect()
+                    .withPath(NAMESPACE + path)
+                    .andReturn(403, status(403, "User \"operator\" cannot use resource \"" + path + "\""))
+                    .always();
         }
     }
 
     private void quota(String hard) {
-        server.expect().get().withPath(NAMESPACE + "limitranges").andReturn(200, new LimitRangeList()).always();
+        server.expect()
+                .get()
+                .withPath(NAMESPACE + "limitranges")
+                .andReturn(200, new LimitRangeList())
+                .always();
         server.expect()
                 .get()
                 .withPath(NAMESPACE + "resourcequotas")
-                .andReturn(200, new ResourceQuotaListBuilder()
-                                .withItems(Namespaces.quota("team", "status: {used: {limits.memory: 1Gi}, hard: {limits.memory: " + hard + "}}"))
+                .andReturn(
+                        200,
+                        new ResourceQuotaListBuilder()
+                                .withItems(Namespaces.quota(
+                                        "team",
+                                        "status: {used: {limits.memory: 1Gi}, hard: {limits.memory: " + hard + "}}"))
                                 .build())
                 .always();
     }
