@@ -5,6 +5,7 @@ import static io.redtier.operator.status.StatusCondition.isFalse;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.redtier.crds.backup.BackupPhase;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.status.StatusCondition;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +23,24 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
 
     /** @param snapshots what the pod says of itself while it runs */
     static JobProgress of(Job job, PodWords pods, Optional<SnapshotProgress> snapshots) {
-        Optional<String> words = pods.last(BackupJob.CONTAINER);
+        Optional<String> words = pods.wasOomKilled(BackupJob.CONTAINER)
+                ? Optional.of("the backup container was OOM-killed; raise spec.backup.resources.limits.memory")
+                : pods.last(BackupJob.CONTAINER);
         return ended(job, words)
                 .or(() -> unverifiable(pods))
                 .map(failure -> new JobProgress(BackupPhase.Failed, failure, Optional.empty()))
                 .orElseGet(() -> underWay(pods, words, snapshots));
+    }
+
+    /** Returns the progress of a Job whose pod the API server rejects with this message. */
+    JobProgress rejected(String message) {
+        return new JobProgress(
+                phase == BackupPhase.Failed ? phase : BackupPhase.Pending,
+                isFalse(
+                        VERIFIED,
+                        PodAdmission.REJECTED,
+                        message + ". Change spec.backup.resources, spec.backup.verifyResources or the rule"),
+                Optional.empty());
     }
 
     private static JobProgress underWay(PodWords pods, Optional<String> words, Optional<SnapshotProgress> snapshots) {
@@ -81,7 +95,6 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                         "NotLoaded",
                         "the Redis that verifies the backup keeps exiting (" + end.getReason()
                                 + ", exit code " + end.getExitCode()
-                                + "); it has the memory limit of a Redis pod. If that is too "
-                                + "low, raise resources.limits.memory"));
+                                + "); if it lacks memory, raise spec.backup.verifyResources.limits.memory"));
     }
 }

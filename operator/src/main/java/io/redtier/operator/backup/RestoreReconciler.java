@@ -4,7 +4,6 @@ import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,6 +16,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RestoreSpec;
 import io.redtier.crds.rediscluster.RestoredStatus;
 import io.redtier.crds.storage.BackupDestination;
+import io.redtier.operator.admission.FailedCreates;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
@@ -30,7 +31,6 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Makes a new RedisCluster from a backup. Its pods wait until the operator has looked at that and found that they can hold it; then
@@ -134,16 +134,16 @@ public final class RestoreReconciler {
     /** Applies the Deployment that serves the backup; returns why it gets no pod. */
     private Optional<String> deploy(RedisCluster cluster, StatefulSet redis, Source source, KubernetesClient client) {
         try {
-            Deployment store = client.resource(
-                            RestoreServer.deployment(cluster, redis, source.destination(), source.path(), settings))
+            Deployment store = client.resource(RestoreServer.deployment(
+                            cluster,
+                            redis,
+                            source.destination(),
+                            source.path(),
+                            settings,
+                            NamespaceLimits.read(client, cluster.getMetadata().getNamespace())))
                     .forceConflicts()
                     .serverSideApply();
-            return Stream.ofNullable(store.getStatus())
-                    .flatMap(status -> Stream.ofNullable(status.getConditions()).flatMap(List::stream))
-                    .filter(condition ->
-                            "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
-                    .map(DeploymentCondition::getMessage)
-                    .findFirst();
+            return FailedCreates.of(store);
         } catch (KubernetesClientException e) {
             if (!ServerRefusal.is(e)) {
                 throw e;

@@ -2,6 +2,8 @@ package io.redtier.operator.webhook;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.operator.admission.ResourceFit;
 
 /** The image of the sidecar, which is also that of the gateway, and what it needs to run. Pure. */
 public final class SidecarImage {
@@ -32,5 +34,11 @@ public final class SidecarImage {
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
                 .endSecurityContext();
+    }
+
+    /** Returns the resources of a sidecar or gateway in a namespace that requires requests and limits. */
+    public static ResourceRequirements fallback(InjectionSettings settings) {
+        return ResourceFit.fallback(
+                settings.cpuRequest(), settings.cpuLimit(), settings.memoryRequest(), settings.memoryLimit());
     }
 }

@@ -9,13 +9,17 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.devcluster.apiserver.http.ServerCertificate;
 import io.redtier.operator.WebhookFiles;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,13 +52,20 @@ class WebhookServerMockTest {
                 .getConfigMapping(InjectionSettings.class);
         AdmissionReviews reviews = new AdmissionReviews(settings, new KubernetesSerialization()) {
             @Override
-            public String answer(String review, boolean mayDeny) throws JsonProcessingException {
+            public String answer(String review, boolean mayDeny, NamespaceLimits limits)
+                    throws JsonProcessingException {
                 asked = true;
                 awaitQuietly(held);
-                return super.answer(review, mayDeny);
+                return super.answer(review, mayDeny, limits);
             }
         };
-        server = new WebhookServer(new InjectionRoute(reviews, settings), settings, "127.0.0.1");
+        NamespaceLimitsCache noLimits = new NamespaceLimitsCache(null, Clock.systemUTC()) {
+            @Override
+            public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
+                return CompletableFuture.completedFuture(NamespaceLimits.NONE);
+            }
+        };
+        server = new WebhookServer(new InjectionRoute(reviews, noLimits, settings), settings, "127.0.0.1");
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

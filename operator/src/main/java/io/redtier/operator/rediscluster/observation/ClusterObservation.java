@@ -37,6 +37,7 @@ import io.redtier.operator.rediscluster.sharding.SlotOwnership;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -152,6 +153,14 @@ public record ClusterObservation(
     /** The same with one more step. */
     public ClusterObservation with(Step step) {
         return with(Stream.concat(plan.steps().stream(), Stream.of(step)).toList(), later, approvalNeeded);
+    }
+
+    /** Returns the same observation, with these steps moved from the plan to the steps that wait. */
+    public ClusterObservation withhold(Collection<Step> steps) {
+        return with(
+                plan.steps().stream().filter(step -> !steps.contains(step)).toList(),
+                Stream.concat(later.stream(), steps.stream()).toList(),
+                approvalNeeded);
     }
 
     private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {

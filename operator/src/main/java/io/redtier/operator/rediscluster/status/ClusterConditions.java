@@ -16,6 +16,7 @@ import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
@@ -154,6 +155,17 @@ public final class ClusterConditions {
     static boolean needsAPerson(Problem problem) {
         return Set.of("AmbiguousPrimary", "SentinelsDisagree", "DataAtRisk", "TwoHistories", "DuplicateNodeId")
                 .contains(problem.reason());
+    }
+
+    /** Returns {@code condition}, unless it claims that the spec is applied while Redis has a lower maxmemory. */
+    static StatusCondition unlessLowered(StatusCondition condition, List<StatusCondition> others) {
+        return others.stream()
+                .filter(other -> other.reason().equals(MemoryCondition.LOWERED))
+                .filter(other -> condition.type().equals(CONFIGURATION_APPLIED)
+                        && condition.truth() == StatusCondition.Truth.TRUE)
+                .map(other -> isFalse(CONFIGURATION_APPLIED, other.reason(), other.message()))
+                .findFirst()
+                .orElse(condition);
     }
 
     private static StatusCondition topologyHealthy(ClusterState found) {

@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.acl.PasswordConsent;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.backup.BackupSchedule;
 import io.redtier.operator.backup.RestoreReconciler;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
@@ -15,6 +16,7 @@ import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SetConfig;
 import io.redtier.operator.rediscluster.exporter.ExporterCondition;
+import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
@@ -29,6 +31,7 @@ import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import io.redtier.operator.rediscluster.sharding.Resharding;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
+import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.storage.VolumeExpansion;
 import io.redtier.operator.rediscluster.tls.CertificateCondition;
 import io.redtier.operator.rediscluster.tls.Certificates;
@@ -114,6 +117,7 @@ public class ClusterEvents {
                         BlockingErrors.NAME_TAKEN,
                         ClusterConditions.ROLLOUT_FAILED,
                         ClusterConditions.PODS_FAILING,
+                        PodAdmission.REJECTED,
                         SoleCopies.REASON,
                         VolumeExpansion.REFUSED),
                 all);
@@ -131,8 +135,10 @@ public class ClusterEvents {
                 before,
                 now,
                 ExporterCondition.TYPE,
-                List.of(ExporterCondition.FAILING, ExporterCondition.UNMONITORED),
+                List.of(ExporterCondition.FAILING, ExporterCondition.UNMONITORED, PodAdmission.REJECTED),
                 all);
+        condition(before, now, ExternalAccessCondition.TYPE, List.of(PodAdmission.REJECTED), all);
+        condition(before, now, MemoryCondition.TYPE, MemoryCondition.REASONS, all);
         condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
         condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
         condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE), all);
