@@ -8,7 +8,7 @@ metadata:
   namespace: shop
 spec:
   mode: Cluster
-  version: "8.0"
+  version: "8.2"
   shards: 3 # can be changed at any time; slots and their keys are migrated online
   replicas: 1
   cluster:

@@ -8,7 +8,7 @@ metadata:
   namespace: shop
 spec:
   mode: Standalone
-  version: "8.0"
+  version: "8.2"
   memory:
     maxMemory: 256Mi
   podTemplate:

@@ -9,7 +9,7 @@ metadata:
   namespace: shop
 spec:
   mode: Sentinel
-  version: "8.0"
+  version: "8.2"
   replicas: 2
   sentinel:
     replicas: 3

@@ -8,7 +8,7 @@ metadata:
   namespace: platform
 spec:
   mode: Sentinel
-  version: "8.0"
+  version: "8.2"
   replicas: 2
   memory:
     maxMemory: 4Gi

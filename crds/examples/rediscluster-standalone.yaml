@@ -7,6 +7,6 @@ metadata:
   namespace: dev
 spec:
   mode: Standalone
-  version: "8.0"
+  version: "8.2"
   memory:
     maxMemory: 256Mi

@@ -17,11 +17,15 @@ prepare_node_images() {
   derive_image localhost/redtier-pause:1 <<<'ENTRYPOINT ["sleep", "infinity"]'
   derive_image docker.io/library/python:3-slim <<<'CMD ["python3"]'
   derive_image docker.io/library/redis:7.0 <<<'CMD ["redis-server"]'
-  derive_image docker.io/library/redis:8.0 "$SERVERS/redis-8.0" <<'CONTAINERFILE'
+  # The examples use redis:8.2, which neither Debian nor conda-forge has. Both tags run Redis 8.0, as status.version shows.
+  local tag
+  for tag in 8.0 8.2; do
+    derive_image "docker.io/library/redis:$tag" "$SERVERS/redis-8.0" <<'CONTAINERFILE'
 COPY redis-8.0 /opt/redis
 ENV PATH=/opt/redis/bin:/usr/local/bin:/usr/bin:/bin
 CMD ["redis-server"]
 CONTAINERFILE
+  done
   prepare_database_images
   BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$NODE_BASE" | sed -n '/^  ok /p'
   local module

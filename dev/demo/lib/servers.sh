@@ -30,10 +30,24 @@ has_server() {
 fetch_server() {
   case $1 in
     redis-8.0) unpack_server "$1" trixie redis-server redis-tools ;;
+    redis-8.8) install_server "$1" ;;
     valkey-8.0) unpack_server "$1" "bookworm bookworm-backports" valkey-server valkey-tools ;;
     valkey-9.1) unpack_server "$1" sid valkey-server valkey-tools ;;
-    *) die "unknown server '$1'; use redis-8.0, valkey-8.0 or valkey-9.1" ;;
+    *) die "unknown server '$1'; use redis-8.0, redis-8.8, valkey-8.0 or valkey-9.1" ;;
   esac
+}
+
+# install_server NAME: installs a version that Debian does not have from conda-forge. Its programs find their libraries by relative paths.
+install_server() {
+  if ! command -v micromamba >/dev/null; then
+    say "No $1: it comes from conda-forge, and micromamba is not on PATH; what needs it is skipped."
+    return 1
+  fi
+  say "Fetching $1 (conda-forge)"
+  micromamba create --yes --quiet --prefix "$SERVERS/$1" --override-channels --channel conda-forge "${1%-*}-server=${1#*-}" && return 0
+  say "No $1: micromamba could not install it; what needs it is skipped."
+  rm -rf "${SERVERS:?}/$1"
+  return 1
 }
 
 # unpack_server NAME SUITES PACKAGE...: programs/server, programs/cli, what they need in lib, and bin with the names of the official images.
@@ -86,6 +100,7 @@ list_images() {
 IMAGE
       separator=,
     done <<'NAMES'
+redis-8.8 redis:8.8*
 redis-8.0 redis:8*
 valkey-9.1 valkey/valkey:9*
 valkey-8.0 valkey/valkey:*

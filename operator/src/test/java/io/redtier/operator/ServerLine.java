@@ -15,6 +15,7 @@ public enum ServerLine {
     REDIS_7_0("redis-7.0", "redis:7.0"),
     VALKEY_8_0("valkey-8.0", "valkey/valkey:8.0"),
     REDIS_8_0("redis-8.0", "redis:8.0"),
+    REDIS_8_8("redis-8.8", "redis:8.8"),
     VALKEY_9_1("valkey-9.1", "valkey/valkey:9.1");
 
     /** The system property by which tests run on all of them, and its value for that. */
@@ -40,6 +41,7 @@ public enum ServerLine {
         return switch (this) {
             case REDIS_7_0 -> Optional.empty();
             case VALKEY_8_0, REDIS_8_0 -> Optional.of(REDIS_7_0);
+            case REDIS_8_8 -> Optional.of(REDIS_8_0);
             case VALKEY_9_1 -> Optional.of(VALKEY_8_0);
         };
     }

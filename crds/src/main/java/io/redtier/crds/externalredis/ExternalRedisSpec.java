@@ -60,6 +60,10 @@ public class ExternalRedisSpec {
                     + "other Redis clients. The Redtier library discovers replicas automatically. Default: none.")
     private ExternalEndpoint readEndpoint;
 
+    @JsonPropertyDescription("Properties of the server that the operator cannot find out, as on some managed services."
+            + " Default: only what the server reports.")
+    private DeclaredProperties declared;
+
     @JsonPropertyDescription(
             "Which namespaces can reference this ExternalRedis in policies. Default: only the namespace of the ExternalRedis.")
     @Default("{}")

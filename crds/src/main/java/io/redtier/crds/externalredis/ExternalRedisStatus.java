@@ -22,12 +22,22 @@ public class ExternalRedisStatus {
     private List<ExternalNodeStatus> nodes;
 
     @JsonPropertyDescription(
-            "The eviction policy of the server (maxmemory-policy). Locks, queues and write-behind caches require noeviction.")
+            "The eviction policy of the server (maxmemory-policy). Locks, queues and write-behind caches require noeviction. "
+                    + "Absent if the server does not report it.")
     private String evictionPolicy;
 
     @JsonPropertyDescription(
-            "Whether the server writes an append-only file (AOF). Queues and write-behind caches require AOF.")
+            "Whether the server writes an append-only file (AOF). Queues and write-behind caches require AOF. "
+                    + "Absent if the server does not report it.")
     private Boolean appendOnly;
+
+    @JsonPropertyDescription(
+            "Whether the endpoint is a proxy that requires all keys of a script to be in one hash slot.")
+    private Boolean sharded;
+
+    @JsonPropertyDescription("Optional commands that the server does not have: ROLE, which reads from replicas need,"
+            + " and WAIT, which minReplicasAcked needs.")
+    private List<String> missingCommands;
 
     @JsonPropertyDescription(
             "How workloads authenticate. Own: each workload has a dedicated ACL user that can access only its keys. "

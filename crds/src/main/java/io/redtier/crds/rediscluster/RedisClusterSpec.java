@@ -18,7 +18,7 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.version) != has(self.image)",
-        message = "set exactly one of version (for example \"8.0\", which runs the image redis:8.0) and image")
+        message = "set exactly one of version (for example \"8.2\", which runs the image redis:8.2) and image")
 @ValidationRule(
         value = "self.mode != 'Sentinel' || self.replicas >= 1",
         message = "Sentinel mode requires at least 1 replica to fail over to; set replicas: 2",
@@ -106,7 +106,7 @@ public class RedisClusterSpec {
 
     /** Told of {@code image}. */
     public static final String IMAGE =
-            "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis:8.0.2";
+            "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis:8.2.1";
 
     @JsonPropertyDescription(
             "Standalone: one Redis node without failover. Sentinel: one primary with replicas and automatic failover."
@@ -123,18 +123,18 @@ public class RedisClusterSpec {
     private Mode mode;
 
     @JsonPropertyDescription(
-            "Redis version, 7.0 or later, such as \"8.0\" or \"8.0.2\". The pods run the image redis:<version>. Set "
+            "Redis version, 7.0 or later, such as \"8.2\" or \"8.2.1\". The pods run the image redis:<version>. Set "
                     + "either this field or image.")
     @Size(max = 16)
     @ValidationRule(
             value = "self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')",
             message =
-                    "use a quoted Redis version of 7.0 or later, for example \"8.0\" or \"8.0.2\"; for Valkey or another "
+                    "use a quoted Redis version of 7.0 or later, for example \"8.2\" or \"8.2.1\"; for Valkey or another "
                             + "registry, set image instead")
     private String version;
 
     @JsonPropertyDescription("Container image of Redis 7.0 or later, or of Valkey 8.0 or later, such as "
-            + "registry.example.com/redis:8.0.2. Set either this field or version.")
+            + "registry.example.com/redis:8.2.1. Set either this field or version.")
     @Size(min = 1, max = 512)
     @ValidationRule(
             value = "self.matches('^[^[:space:]]*$') && !self.contains('://')",

@@ -15,7 +15,6 @@ import javax.net.ssl.SSLSocket;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** The one way to the nodes of RedisClusters, with the operator's time limits. Thread-safe; what it opens is not. */
@@ -105,7 +104,9 @@ public class NodeConnector {
                 .password(password);
         tls.ifPresent(with -> {
             if (with.authorities().isEmpty()) {
-                config.sslOptions(SslOptions.defaults());
+                config.ssl(true)
+                        .sslSocketFactory(NodeSocketFactory.withPublicCas(with.host()))
+                        .sslParameters(NodeSocketFactory.verification());
             } else {
                 config.ssl(true)
                         .sslSocketFactory(new NodeSocketFactory(with::authorities, with::identity, with.host()))

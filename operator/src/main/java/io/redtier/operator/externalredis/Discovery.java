@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.resps.ClusterShardInfo;
 import redis.clients.jedis.resps.ClusterShardNodeInfo;
@@ -85,28 +87,39 @@ record Discovery(Servers servers) {
                                     : " is not a node of a Redis Cluster; set mode: Standalone"));
         }
         try (Jedis jedis = servers.open(target)) {
-            List<ExternalNodeStatus> primaries = new ArrayList<>();
-            List<ExternalNodeStatus> replicas = new ArrayList<>();
-            for (ClusterShardInfo shard : jedis.clusterShards()) {
-                for (ClusterShardNodeInfo node : shard.getNodes()) {
-                    boolean primary = "master".equals(node.getRole());
-                    if ("online".equals(node.getHealth())
-                            && !(primary && shard.getSlots().isEmpty())) {
-                        (primary ? primaries : replicas)
-                                .add(new ExternalNodeStatus(
-                                        address(node, target), primary ? NodeRole.Primary : NodeRole.Replica));
-                    }
-                }
-            }
             if (!jedis.clusterInfo().contains("cluster_state:ok")) {
                 throw new Obstacle(
                         "ClusterDown",
                         target.address() + " reports that the Redis Cluster is down; run redis-cli --cluster check "
                                 + target.address() + " for details");
             }
-            primaries.addAll(replicas);
-            return primaries;
+            try {
+                return ofShards(jedis.clusterShards(), target);
+            } catch (JedisDataException e) {
+                // Redis Enterprise has only the older command, which does not tell whether a primary has failed.
+                return SlotOwners.nodes(
+                        (List<?>) jedis.sendCommand(Protocol.Command.CLUSTER, "SLOTS"),
+                        ExternalAddresses.host(target.address()));
+            }
         }
+    }
+
+    private static List<ExternalNodeStatus> ofShards(List<ClusterShardInfo> shards, Target target) {
+        List<ExternalNodeStatus> primaries = new ArrayList<>();
+        List<ExternalNodeStatus> replicas = new ArrayList<>();
+        for (ClusterShardInfo shard : shards) {
+            for (ClusterShardNodeInfo node : shard.getNodes()) {
+                boolean primary = "master".equals(node.getRole());
+                if ("online".equals(node.getHealth())
+                        && !(primary && shard.getSlots().isEmpty())) {
+                    (primary ? primaries : replicas)
+                            .add(new ExternalNodeStatus(
+                                    address(node, target), primary ? NodeRole.Primary : NodeRole.Replica));
+                }
+            }
+        }
+        primaries.addAll(replicas);
+        return primaries;
     }
 
     /** As clients are told: by the host that the node prefers, or by the address by which it was asked. */

@@ -2,8 +2,10 @@ package io.redtier.operator.externalredis;
 
 import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
+import static io.redtier.operator.status.StatusCondition.isUnknown;
 
 import io.redtier.crds.externalredis.ExternalNodeStatus;
+import io.redtier.crds.externalredis.ExternalProperties;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.WorkloadLogins;
@@ -13,6 +15,7 @@ import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,17 +36,21 @@ final class ExternalStatus {
         Optional<ServerInfo> info = worst(look.infos());
         status.setNodes(seen ? look.nodes() : before.getNodes());
         status.setServer(info.map(ServerInfo::server).orElse(before.getServer()));
-        status.setEvictionPolicy(info.map(ServerInfo::evictionPolicy).orElse(before.getEvictionPolicy()));
-        status.setAppendOnly(
-                seen
-                        ? Boolean.valueOf(look.infos().stream().allMatch(ServerInfo::isAppendOnly))
-                        : before.getAppendOnly());
+        status.setEvictionPolicy(
+                info.isPresent() ? info.get().evictionPolicy().orElse(null) : before.getEvictionPolicy());
+        status.setAppendOnly(seen ? appendOnly(look.infos()).orElse(null) : before.getAppendOnly());
+        status.setSharded(look.capabilities().map(Capabilities::sharded).orElse(before.getSharded()));
+        List<String> missing =
+                look.capabilities().map(Capabilities::missingCommands).orElse(before.getMissingCommands());
+        status.setMissingCommands(missing == null || missing.isEmpty() ? null : missing);
         status.setWorkloadLogins(look.logins().orElse(before.getWorkloadLogins()));
         List<StatusCondition> conditions = new ArrayList<>();
         conditions.add(ready(look, status));
         if (status.getWorkloadLogins() != null) {
             conditions.add(isolated(external, status.getWorkloadLogins(), look));
-            conditions.add(keepsKeys(status.getEvictionPolicy()));
+            conditions.add(keepsKeys(
+                    ExternalProperties.of(external.getSpec(), status).evictionPolicy(),
+                    status.getEvictionPolicy() == null));
         }
         status.setConditions(Conditions.merge(
                 before.getConditions(), conditions, external.getMetadata().getGeneration(), now));
@@ -51,10 +58,20 @@ final class ExternalStatus {
         return status;
     }
 
-    /** Of several primaries that which evicts. */
+    /** Returns a primary that evicts, or else one that does not report its policy, or else any. */
     private static Optional<ServerInfo> worst(List<ServerInfo> infos) {
-        return infos.stream().filter(ServerInfo::evicts).findFirst().or(() -> infos.stream()
-                .findFirst());
+        return infos.stream()
+                .min(Comparator.comparing((ServerInfo info) -> !info.evicts())
+                        .thenComparing(info -> info.evictionPolicy().isPresent()));
+    }
+
+    /** Returns false if a primary has no append-only file, and otherwise empty if a primary does not report it. */
+    private static Optional<Boolean> appendOnly(List<ServerInfo> infos) {
+        List<Optional<Boolean>> all = infos.stream().map(ServerInfo::appendOnly).toList();
+        if (all.contains(Optional.of(false))) {
+            return Optional.of(false);
+        }
+        return all.contains(Optional.<Boolean>empty()) ? Optional.empty() : Optional.of(true);
     }
 
     private static StatusCondition ready(Look look, ExternalRedisStatus status) {
@@ -114,7 +131,23 @@ final class ExternalStatus {
         };
     }
 
-    private static StatusCondition keepsKeys(String evictionPolicy) {
+    private static StatusCondition keepsKeys(String evictionPolicy, boolean declared) {
+        if (evictionPolicy == null) {
+            return isUnknown(
+                    KEEPS_KEYS,
+                    "NotReported",
+                    "the server does not report its eviction policy, so new locks, queues and write-behind caches are"
+                            + " rejected; look up the policy and set spec.declared.evictionPolicy");
+        }
+        if (declared) {
+            String source = "spec.declared.evictionPolicy is " + evictionPolicy;
+            return "noeviction".equals(evictionPolicy)
+                    ? isTrue(KEEPS_KEYS, "NoEviction", source + "; the operator cannot verify this")
+                    : isFalse(
+                            KEEPS_KEYS,
+                            "MayEvict",
+                            source + ", so locks, queues and write-behind are rejected; use another Redis for them");
+        }
         return "noeviction".equals(evictionPolicy)
                 ? isTrue(KEEPS_KEYS, "NoEviction", "no keys are evicted when memory is full, so locks are safe")
                 : isFalse(

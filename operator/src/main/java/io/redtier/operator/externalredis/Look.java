@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param obstacle what keeps it from being used as its spec says; empty if nothing does
  * @param nodes none if they could not be found
  * @param infos of the primaries that answered
+ * @param capabilities of the first primary; empty if it was not reached
  * @param logins how workloads log in; empty while that is not known
  * @param refusal why the login may not make users; empty if it may, or that was not asked
  * @param changes of users, in words
@@ -19,11 +20,19 @@ record Look(
         Optional<Obstacle> obstacle,
         List<ExternalNodeStatus> nodes,
         List<ServerInfo> infos,
+        Optional<Capabilities> capabilities,
         Optional<WorkloadLogins> logins,
         Optional<String> refusal,
         List<String> changes) {
 
     static Look failed(Obstacle obstacle) {
-        return new Look(Optional.of(obstacle), List.of(), List.of(), Optional.empty(), Optional.empty(), List.of());
+        return new Look(
+                Optional.of(obstacle),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 }

@@ -5,6 +5,7 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.OwnUsers;
 import io.redtier.crds.externalredis.WorkloadLogins;
+import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.acl.AclUser;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,12 +50,17 @@ public class Observation {
         List<String> changes = new ArrayList<>();
         Optional<WorkloadLogins> logins = Optional.empty();
         Optional<String> refusal = Optional.empty();
+        Optional<Capabilities> capabilities = Optional.empty();
         try {
             for (ExternalNodeStatus node : new Discovery(servers).nodes(external.getSpec(), access)) {
                 boolean primary = node.getRole() == NodeRole.Primary;
                 try (Jedis jedis = servers.open(Discovery.data(node.getAddress(), access))) {
                     if (primary) {
                         infos.add(ServerInfo.parse(jedis.info()));
+                    }
+                    if (primary && capabilities.isEmpty()) {
+                        capabilities = Optional.of(
+                                Capabilities.probe(jedis, external.getSpec().getMode() == Mode.Cluster));
                     }
                     if (logins.isEmpty()) {
                         refusal = mayMakeUsers(external, access) ? known.refusal(jedis) : Optional.empty();
@@ -73,18 +79,19 @@ public class Observation {
                 }
             }
         } catch (Obstacle e) {
-            return new Look(Optional.of(e), List.of(), List.of(), Optional.empty(), refusal, changes);
+            return new Look(Optional.of(e), List.of(), List.of(), Optional.empty(), Optional.empty(), refusal, changes);
         } catch (JedisException e) {
             return new Look(
                     Optional.of(new Obstacle("Refused", "a Redis node denies the operator access: " + e.getMessage())),
                     List.of(),
                     List.of(),
                     Optional.empty(),
+                    Optional.empty(),
                     refusal,
                     changes);
         }
         known.keepOnly(nodes.stream().map(ExternalNodeStatus::getAddress).collect(Collectors.toSet()));
-        return new Look(obstacle(logins, refusal), nodes, infos, logins, refusal, changes);
+        return new Look(obstacle(logins, refusal), nodes, infos, capabilities, logins, refusal, changes);
     }
 
     private static Optional<Obstacle> obstacle(Optional<WorkloadLogins> logins, Optional<String> refusal) {

@@ -3,6 +3,7 @@ package io.redtier.operator.externalredis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a server says of itself by INFO. Immutable. */
@@ -32,11 +33,16 @@ record ServerInfo(Map<String, String> fields) {
     }
 
     boolean isSentinel() {
-        return text("redis_mode").equals("sentinel");
+        return mode().equals("sentinel");
+    }
+
+    /** Valkey has renamed the field. */
+    private String mode() {
+        return fields.getOrDefault("redis_mode", text("server_mode"));
     }
 
     boolean isClusterNode() {
-        return text("redis_mode").equals("cluster") || text("cluster_enabled").equals("1");
+        return mode().equals("cluster") || text("cluster_enabled").equals("1");
     }
 
     boolean isReplica() {
@@ -62,16 +68,18 @@ record ServerInfo(Map<String, String> fields) {
         return replicas;
     }
 
-    String evictionPolicy() {
-        return fields.getOrDefault("maxmemory_policy", NO_EVICTION);
+    /** Empty if the server does not report it. */
+    Optional<String> evictionPolicy() {
+        return Optional.of(text("maxmemory_policy")).filter(policy -> !policy.isEmpty());
     }
 
     boolean evicts() {
-        return !evictionPolicy().equals(NO_EVICTION);
+        return evictionPolicy().filter(policy -> !policy.equals(NO_EVICTION)).isPresent();
     }
 
-    boolean isAppendOnly() {
-        return text("aof_enabled").equals("1");
+    /** Empty if the server does not report it. */
+    Optional<Boolean> appendOnly() {
+        return Optional.ofNullable(fields.get("aof_enabled")).map("1"::equals);
     }
 
     private String text(String field) {

@@ -97,7 +97,7 @@ class ChartLifeIT {
                         policy().getMetadata().getFinalizers())
                 .isEmpty());
         follow(notes);
-        assertThat(images("default")).as("of new pods").containsOnly("docker.io/library/redis:8.0");
+        assertThat(images("default")).as("of new pods").containsOnly("docker.io/library/redis:8.2");
         assertThat(pods("shop")).isEqualTo(pods);
 
         withdrawalSurvivesTheOperator();

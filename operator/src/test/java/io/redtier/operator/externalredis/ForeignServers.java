@@ -85,6 +85,11 @@ final class ForeignServers implements AutoCloseable {
      * @return its address
      */
     String sentinel(RedisProcess primary) {
+        return sentinel("redis-server", primary);
+    }
+
+    /** Starts a sentinel with another program. */
+    String sentinel(String program, RedisProcess primary) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         String host = "127.201." + random.nextInt(1, 250) + "." + random.nextInt(1, 250);
         try {
@@ -97,7 +102,7 @@ final class ForeignServers implements AutoCloseable {
                     sentinel down-after-milliseconds mymaster 2000
                     """.formatted(
                             host, SENTINEL_PASSWORD, primary.host(), PASSWORD));
-            Process process = new ProcessBuilder("redis-server", file.toString(), "--sentinel")
+            Process process = new ProcessBuilder(program, file.toString(), "--sentinel")
                     .redirectErrorStream(true)
                     .redirectOutput(directory.resolve(host + ".log").toFile())
                     .start();

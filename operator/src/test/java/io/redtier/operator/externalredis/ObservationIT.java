@@ -10,6 +10,7 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.operator.ServerLine;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.connection.NodeConnector;
@@ -147,6 +148,18 @@ class ObservationIT {
                 external("mode: Standalone, endpoints: [{host: %s, port: 26379}], %s", sentinel, LOGIN),
                 "WrongMode",
                 "mode: Sentinel");
+    }
+
+    @Test
+    void acceptsASentinelOfValkey() {
+        ServerLine.VALKEY_8_0.assumeHere();
+        String sentinel = servers.sentinel(ServerLine.VALKEY_8_0.program(), redis);
+        String spec =
+                "mode: Sentinel, endpoints: [{host: %s}], sentinel: {primaryName: mymaster, secretRef: {name: sentinels}}, %s";
+
+        ExternalRedisStatus status = look(external(spec, sentinel, LOGIN), List.of());
+
+        assertThat(ready(status)).as(message(status, "Ready")).isEqualTo("Reachable");
     }
 
     @Test

@@ -37,7 +37,7 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
     }
 
     private void store(List<String> keys, Map<String, CacheSnapshot.Encoded<T>> toStore) {
-        if (snapshot.isHash() || snapshot.redis().isClustered()) {
+        if (snapshot.isHash() || snapshot.redis().hasSlots()) {
             List<ScriptBatch.Call> calls = new ArrayList<>(keys.size());
             keys.forEach(key -> calls.add(snapshot.store(key)
                     .putCall(toStore.get(key).parts(), toStore.get(key).ttl())));

@@ -1,5 +1,6 @@
 package io.redtier.runtime.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -10,8 +11,15 @@ import java.util.List;
  * @param primaryName the name sentinels know the primary by; required in Sentinel mode, null otherwise
  * @param tls         whether connections use TLS
  * @param bindingPath prefix of this cluster's files in the binding folder, for example {@code shop.shop.}; may be empty
+ * @param sharded     whether the endpoint is a proxy that requires the keys of a script to be in one hash slot
  */
-public record ClusterEntry(Mode mode, List<String> endpoints, String primaryName, boolean tls, String bindingPath) {
+public record ClusterEntry(
+        Mode mode,
+        List<String> endpoints,
+        String primaryName,
+        boolean tls,
+        String bindingPath,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sharded) {
 
     /** How clients find the writable node. */
     public enum Mode {
@@ -25,5 +33,10 @@ public record ClusterEntry(Mode mode, List<String> endpoints, String primaryName
 
     public ClusterEntry {
         endpoints = List.copyOf(endpoints);
+    }
+
+    /** Creates an entry whose endpoint is not a proxy for shards. */
+    public ClusterEntry(Mode mode, List<String> endpoints, String primaryName, boolean tls, String bindingPath) {
+        this(mode, endpoints, primaryName, tls, bindingPath, false);
     }
 }

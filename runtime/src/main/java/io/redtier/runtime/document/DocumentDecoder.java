@@ -106,7 +106,8 @@ final class DocumentDecoder {
                     '"' + bindingPath + "\" is not a valid file name prefix; use letters,"
                             + " digits, '-', '_' and '.', such as \"shop.shop.\"");
         }
-        return new ClusterEntry(mode, endpoints, primaryName, node.bool("tls", false), bindingPath);
+        return new ClusterEntry(
+                mode, endpoints, primaryName, node.bool("tls", false), bindingPath, node.bool("sharded", false));
     }
 
     private LockEntry lock(DocumentNode node) {

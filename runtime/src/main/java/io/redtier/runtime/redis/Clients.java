@@ -14,7 +14,6 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisCredentials;
-import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.executors.CommandExecutor;
@@ -57,7 +56,12 @@ final class Clients {
                 plain.close();
             }
             ClusterEntry encrypted = new ClusterEntry(
-                    cluster.mode(), cluster.endpoints(), cluster.primaryName(), true, cluster.bindingPath());
+                    cluster.mode(),
+                    cluster.endpoints(),
+                    cluster.primaryName(),
+                    true,
+                    cluster.bindingPath(),
+                    cluster.sharded());
             return create(encrypted, settings, binding, nodes, found);
         }
     }
@@ -89,7 +93,7 @@ final class Clients {
         found.accept(primaries(connections, first));
         CommandExecutor executor = connections instanceof ClusterConnectionProvider nodesOf
                 ? new ClusterExecutor(nodesOf, settings, nodes)
-                : new PooledExecutor(connections, settings);
+                : new PooledExecutor(connections, settings, cluster.sharded());
         return client(first, config, connections, executor);
     }
 
@@ -123,7 +127,7 @@ final class Clients {
                     .build();
         }
         ConnectionProvider connections = new PooledConnectionProvider(address, config, pool(half));
-        return client(address, config, connections, new PooledExecutor(connections, half));
+        return client(address, config, connections, new PooledExecutor(connections, half, cluster.sharded()));
     }
 
     private static UnifiedJedis client(
@@ -170,15 +174,13 @@ final class Clients {
     @SuppressWarnings("deprecation") // SslOptions compares certificates with the address alone
     private static DefaultJedisClientConfig.Builder secured(
             DefaultJedisClientConfig.Builder config, ClusterEntry cluster, Binding binding) {
-        return binding.authorities() == null
-                // Verifies the certificate against Java's trust store, and the address.
-                ? config.sslOptions(SslOptions.defaults())
-                : config.ssl(true)
-                        .sslSocketFactory(new NodeSocketFactory(
-                                binding::authorities,
-                                binding::identity,
-                                addresses(cluster).iterator().next().getHost()))
-                        .sslParameters(NodeSocketFactory.verification());
+        String endpoint = addresses(cluster).iterator().next().getHost();
+        return config.ssl(true)
+                .sslSocketFactory(
+                        binding.authorities() == null
+                                ? NodeSocketFactory.withPublicCas(endpoint)
+                                : new NodeSocketFactory(binding::authorities, binding::identity, endpoint))
+                .sslParameters(NodeSocketFactory.verification());
     }
 
     private static ConnectionPoolConfig pool(ConnectionSettings settings) {

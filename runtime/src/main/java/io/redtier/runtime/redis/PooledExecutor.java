@@ -8,20 +8,23 @@ import redis.clients.jedis.providers.ConnectionProvider;
 final class PooledExecutor implements CommandExecutor {
     private final ConnectionProvider connections;
     private final ConnectionSettings settings;
+    private final boolean bySlot;
     private final Dispatcher dispatcher;
 
     /** @param connections of the server; closed with this */
-    PooledExecutor(ConnectionProvider connections, ConnectionSettings settings) {
+    /** @param bySlot whether only calls of one hash slot may be merged */
+    PooledExecutor(ConnectionProvider connections, ConnectionSettings settings, boolean bySlot) {
+        this.bySlot = bySlot;
         this.connections = connections;
         this.settings = settings;
-        this.dispatcher = settings.sharing() ? new Dispatcher(connections::getConnection, settings, false) : null;
+        this.dispatcher = settings.sharing() ? new Dispatcher(connections::getConnection, settings, bySlot) : null;
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <T> T executeCommand(CommandObject<T> command) {
         if (command instanceof BulkCall bulk) {
-            return (T) bulk.send(connections::getConnection, settings.commandTimeout(), false);
+            return (T) bulk.send(connections::getConnection, settings.commandTimeout(), bySlot);
         }
         return dispatcher == null || isBlocking(command)
                 ? Dispatcher.executeAlone(connections::getConnection, command)

@@ -93,17 +93,17 @@ public final class RedisConnection implements AutoCloseable {
      * Where a key lives: only keys of one slot can be asked together. All keys are in slot 0 where there are no slots.
      */
     public int slot(String key) {
-        return clustered ? HashSlots.of(key) : 0;
+        return hasSlots() ? HashSlots.of(key) : 0;
     }
 
     /** A hash tag for other keys in the slot of a key; "0" without slots. */
     public String slotTag(String key) {
-        return clustered ? HashSlots.tag(HashSlots.of(key)) : "0";
+        return hasSlots() ? HashSlots.tag(HashSlots.of(key)) : "0";
     }
 
     /** The slot of a key; null where there are no slots. */
     public Integer slotOf(String key) {
-        return clustered ? HashSlots.of(key) : null;
+        return hasSlots() ? HashSlots.of(key) : null;
     }
 
     /** The value of a String key, or null. */
@@ -209,6 +209,11 @@ public final class RedisConnection implements AutoCloseable {
     /** Whether keys lie on several primaries, so that calls can't share a pipeline. */
     public boolean isClustered() {
         return clustered;
+    }
+
+    /** Whether the keys of a script must be in one hash slot: on a Redis Cluster, and behind a proxy for shards. */
+    public boolean hasSlots() {
+        return clustered || entry.sharded();
     }
 
     /**

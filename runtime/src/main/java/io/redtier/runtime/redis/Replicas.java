@@ -162,17 +162,18 @@ final class Replicas implements AutoCloseable {
                         address, one -> new Replica(one, factory.apply(one), new Breaker(one.toString()))));
             }
             return replicas;
-        } catch (JedisAccessControlException e) {
-            if (!refused) {
-                LOG.warn(
-                        "caches with readFrom PreferReplica read from the primary of {}, because the"
-                                + " Redis user may not run ROLE; allow ROLE in its ACL rules ({})",
-                        cluster,
-                        e.getMessage());
-            }
-            refused = true;
-            return List.of();
         } catch (JedisException e) {
+            if (e instanceof JedisAccessControlException || Failure.of(e) == Failure.ANSWERED) {
+                if (!refused) {
+                    LOG.warn(
+                            "caches with readFrom PreferReplica read from the primary of {}, because the Redis user"
+                                    + " may not run ROLE or the server does not have it; allow ROLE in its ACL rules, or remove readFrom ({})",
+                            cluster,
+                            e.getMessage());
+                }
+                refused = true;
+                return List.of();
+            }
             LOG.debug("could not discover the replicas of {}", primary, e);
             Watched ended = watched.remove(primary);
             if (ended != null) {

@@ -6,6 +6,7 @@ import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
@@ -41,7 +42,21 @@ public record ReplicatedReply(Object reply, long replicas) {
                     byHash ? pipeline.evalsha(script.sha(), keys, args) : pipeline.eval(script.source(), keys, args);
             Response<Long> acknowledged = pipeline.waitReplicas(replicas, patience.toMillis());
             pipeline.sync();
-            return new ReplicatedReply(reply.get(), acknowledged.get());
+            return new ReplicatedReply(reply.get(), replicas(acknowledged));
+        }
+    }
+
+    private static long replicas(Response<Long> acknowledged) {
+        try {
+            return acknowledged.get();
+        } catch (JedisDataException e) {
+            if (Failure.of(e) != Failure.ANSWERED) {
+                throw e;
+            }
+            throw new JedisDataException(
+                    "minReplicasAcked needs the WAIT command, which the server rejects (" + e.getMessage()
+                            + "); allow WAIT, or set minReplicasAcked to 0",
+                    e);
         }
     }
 }

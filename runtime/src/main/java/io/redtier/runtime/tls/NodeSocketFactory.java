@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -16,9 +19,14 @@ import javax.net.ssl.SSLSocketFactory;
  */
 public final class NodeSocketFactory extends SSLSocketFactory {
 
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+    private static final Pattern HOST_NAME =
+            Pattern.compile("(?i)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
+
     private final Supplier<String> authorities;
     private final Supplier<String> identity;
     private final String host;
+    private final boolean publicCas;
     private volatile Trust last;
 
     /** What was made of some certificates. */
@@ -37,9 +45,25 @@ public final class NodeSocketFactory extends SSLSocketFactory {
      * @param host that the certificate of each node must name
      */
     public NodeSocketFactory(Supplier<String> authorities, Supplier<String> identity, String host) {
+        this(authorities, identity, host, false);
+    }
+
+    private NodeSocketFactory(Supplier<String> authorities, Supplier<String> identity, String host, boolean publicCas) {
         this.authorities = authorities;
         this.identity = identity;
         this.host = host;
+        this.publicCas = publicCas;
+    }
+
+    /**
+     * Returns a factory that trusts the CAs of Java's trust store. A certificate must name the address of its node. If
+     * that is an IP address, the certificate may name the endpoint instead, as on managed services that announce their
+     * nodes by IP address.
+     *
+     * @param endpoint the host that the user has configured
+     */
+    public static NodeSocketFactory withPublicCas(String endpoint) {
+        return new NodeSocketFactory(() -> "", () -> "", endpoint, true);
     }
 
     /** Parameters by which Java compares the certificate with the host. */
@@ -51,8 +75,15 @@ public final class NodeSocketFactory extends SSLSocketFactory {
 
     @Override
     public Socket createSocket(Socket connected, String address, int port, boolean autoClose) throws IOException {
-        SSLSocket socket = (SSLSocket) trusting().createSocket(connected, host, port, autoClose);
-        socket.setSSLParameters(verification());
+        SSLSocket socket = (SSLSocket) trusting().createSocket(connected, publicCas ? address : host, port, autoClose);
+        SSLParameters parameters = verification();
+        if (publicCas
+                && IP_ADDRESS.matcher(address).matches()
+                && HOST_NAME.matcher(host).matches()) {
+            // Java compares the certificate with the server name (SNI) first, and then with the address.
+            parameters.setServerNames(List.of(new SNIHostName(host)));
+        }
+        socket.setSSLParameters(parameters);
         return socket;
     }
 
@@ -96,7 +127,8 @@ public final class NodeSocketFactory extends SSLSocketFactory {
         if (trust == null
                 || !trust.authorities().equals(now)
                 || !trust.identity().equals(own)) {
-            trust = new Trust(now, own, PemContext.of(now, own).getSocketFactory());
+            trust = new Trust(
+                    now, own, (publicCas ? PemContext.withPublicCas() : PemContext.of(now, own)).getSocketFactory());
             last = trust;
         }
         return trust.sockets();

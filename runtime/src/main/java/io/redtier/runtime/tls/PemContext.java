@@ -33,6 +33,17 @@ public final class PemContext {
         }
     }
 
+    /** Returns a context that trusts the CAs of Java's trust store, and presents no certificate. */
+    static SSLContext withPublicCas() throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, null, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot load Java's trust store: " + e.getMessage(), e);
+        }
+    }
+
     /** {@return what trusts these certificates and no others} */
     public static TrustManager[] trust(String authorities) throws IOException {
         try {

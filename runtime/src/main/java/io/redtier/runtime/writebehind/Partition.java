@@ -28,6 +28,8 @@ record Partition(RedisConnection redis, String base) {
 
     private static final int MOST_DEAD = 10_000 / COUNT;
     private static final String FIRST = "";
+    /** A change takes two arguments, and ElastiCache Serverless accepts 3,999 in one command. */
+    private static final int MOST_DONE_ARGUMENTS = 2 * 1_900;
 
     private static final Script APPEND = Script.load("behind_append");
     private static final Script READ = Script.load("behind_read");
@@ -172,10 +174,20 @@ record Partition(RedisConnection redis, String base) {
         List<byte[]> arguments = new ArrayList<>(List.of(bytes(flusher)));
         for (Ended one : written) {
             for (String id : one.ids()) {
+                if (arguments.size() > MOST_DONE_ARGUMENTS) {
+                    if (!remove(arguments)) {
+                        return false;
+                    }
+                    arguments = new ArrayList<>(List.of(bytes(flusher)));
+                }
                 arguments.add(bytes(id));
                 arguments.add(name(one.key()));
             }
         }
+        return remove(arguments);
+    }
+
+    private boolean remove(List<byte[]> arguments) {
         return isOne(redis.eval(
                 DONE,
                 List.of(owner(), changes(), pending(), failures(), newestDead(), unsettled()),

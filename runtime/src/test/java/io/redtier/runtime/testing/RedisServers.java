@@ -106,7 +106,7 @@ public final class RedisServers implements AutoCloseable {
     public static List<String> others() {
         String state = Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier");
         boolean all = "all".equals(System.getProperty("versions"));
-        return (all ? Stream.of("valkey-8.0", "redis-8.0", "valkey-9.1") : Stream.of("valkey-8.0"))
+        return (all ? Stream.of("valkey-8.0", "redis-8.0", "redis-8.8", "valkey-9.1") : Stream.of("valkey-8.0"))
                 .map(name -> Path.of(state, "tools/servers", name, "bin/redis-server"))
                 .filter(Files::exists)
                 .map(program -> program.toAbsolutePath().normalize().toString())

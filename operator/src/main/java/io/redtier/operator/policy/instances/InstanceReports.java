@@ -26,6 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -43,6 +45,8 @@ public class InstanceReports {
     private final PolicySettings settings;
     private final Clock clock;
     private final Map<Workload, AtomicReference<InstanceReportCache>> cache = new ConcurrentHashMap<>();
+    /** The last error with which a Redis rejected the query for a workload's reports. */
+    private final Map<Workload, String> rejections = new ConcurrentHashMap<>();
 
     public InstanceReports(
             PolicyWatch watch, KubernetesClient client, RedisDocuments redis, PolicySettings settings, Clock clock) {
@@ -59,6 +63,7 @@ public class InstanceReports {
     public PublishResult addTo(PublishResult result) {
         if (result.document().isEmpty() || result.refusal().isPresent()) {
             cache.remove(result.workload());
+            rejections.remove(result.workload());
             quota.keepOnly(result.workload(), Set.of());
             return result;
         }
@@ -82,7 +87,8 @@ public class InstanceReports {
 
     /** What the owner of a workload's policies should know of its reports. */
     public List<String> warnings(Workload workload) {
-        return quota.warnings(workload);
+        return Stream.concat(quota.warnings(workload).stream(), Stream.ofNullable(rejections.get(workload)))
+                .toList();
     }
 
     private InstanceReportCache ask(PublishResult result, PolicyDocument document, InstanceReportCache last) {
@@ -95,6 +101,9 @@ public class InstanceReports {
                 .ifPresent(reports -> answers.put(cluster, reports)));
         // Timed from the answers: after slow ones, each policy that has waited for them would ask again.
         InstanceReportCache answered = last.answered(answers, answers.keySet().containsAll(clusters), clock.instant());
+        if (answers.keySet().containsAll(clusters)) {
+            rejections.remove(result.workload());
+        }
         return answered.without(
                 pods.silent(result.workload(), answered.instances().reporting()));
     }
@@ -113,6 +122,13 @@ public class InstanceReports {
             return reports;
         } catch (JedisException e) {
             backoff.failed(cluster, endpoint.host(), e.getMessage());
+            if (e instanceof JedisDataException && endpoint.external()) {
+                rejections.put(
+                        workload,
+                        "the operator cannot read the reports of instances from " + cluster.described()
+                                + ", so Enforced is not up to date; allow its user to run the command in this error: "
+                                + e.getMessage());
+            }
             return Optional.empty();
         }
     }

@@ -49,10 +49,17 @@ public class RedisDocuments {
             return redis.call('GET', KEYS[1])
             """;
     private static final long MOST_OF_A_HASH = 8 << 20;
+    // Managed services lack MEMORY USAGE. A field counts with its length, its value and 32 bytes of overhead.
     private static final String READ_HASH = """
             local type = redis.call('TYPE', KEYS[1]).ok
             if type == 'none' then return {} end
-            if type ~= 'hash' or redis.call('MEMORY', 'USAGE', KEYS[1], 'SAMPLES', 0) > tonumber(ARGV[1]) then return nil end
+            if type ~= 'hash' then return nil end
+            local room = tonumber(ARGV[1]) - 32 * redis.call('HLEN', KEYS[1])
+            if room < 0 then return nil end
+            for _, field in ipairs(redis.call('HKEYS', KEYS[1])) do
+              room = room - #field - redis.call('HSTRLEN', KEYS[1], field)
+              if room < 0 then return nil end
+            end
             return redis.call('HGETALL', KEYS[1])
             """;
 

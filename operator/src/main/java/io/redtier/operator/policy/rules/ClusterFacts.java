@@ -3,6 +3,7 @@ package io.redtier.operator.policy.rules;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.redtier.crds.externalredis.ExternalAddresses;
+import io.redtier.crds.externalredis.ExternalProperties;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisSpec;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
@@ -32,9 +33,12 @@ import java.util.Optional;
  * @param replicas number of replicas of each primary
  * @param tls whether it speaks TLS
  * @param evictionPolicy Redis' {@code maxmemory-policy}; null if that is not known yet
- * @param appendOnly whether it writes an append-only file
+ * @param durable whether it keeps its data when it restarts; null if that is not known
  * @param access whose policies it admits
  * @param route where clients find it
+ * @param observed whether the operator has reached it, so that a property that is null is not reported by the server
+ * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
+ * @param missingCommands the optional commands that it does not have
  */
 public record ClusterFacts(
         ClusterId id,
@@ -42,9 +46,12 @@ public record ClusterFacts(
         int replicas,
         boolean tls,
         String evictionPolicy,
-        boolean appendOnly,
+        Boolean durable,
         NamespaceAccess access,
-        Route route) {
+        Route route,
+        boolean observed,
+        boolean sharded,
+        List<String> missingCommands) {
 
     private static final String NO_EVICTION = "noeviction";
 
@@ -67,7 +74,7 @@ public record ClusterFacts(
             String evictionPolicy,
             boolean appendOnly,
             NamespaceAccess access) {
-        this(id, mode, replicas, tls, evictionPolicy, appendOnly, access, services(id, mode));
+        this(id, mode, replicas, tls, evictionPolicy, appendOnly, access, services(id, mode), true, false, List.of());
     }
 
     /** Reads them off the object; fields that the schema would have filled count as their defaults. */
@@ -87,15 +94,19 @@ public record ClusterFacts(
     public static ClusterFacts of(ExternalRedis external) {
         ExternalRedisSpec spec = external.getSpec();
         ExternalRedisStatus found = Optional.ofNullable(external.getStatus()).orElseGet(ExternalRedisStatus::new);
+        ExternalProperties properties = ExternalProperties.of(spec, found);
         return new ClusterFacts(
                 ClusterId.of(external),
                 mode(spec.getMode()),
                 ExternalAddresses.nodes(found, NodeRole.Replica).size(),
                 spec.getTls() != null && !Boolean.FALSE.equals(spec.getTls().getEnabled()),
-                found.getEvictionPolicy(),
-                Boolean.TRUE.equals(found.getAppendOnly()),
+                properties.evictionPolicy(),
+                properties.durable(),
                 NamespaceAccess.of(spec.getAccess()),
-                route(spec, found));
+                route(spec, found),
+                found.getServer() != null,
+                properties.sharded(),
+                properties.missingCommands());
     }
 
     private static Route route(ExternalRedisSpec spec, ExternalRedisStatus found) {
@@ -144,7 +155,7 @@ public record ClusterFacts(
 
     /** The cluster as the document describes it. */
     public ClusterEntry entry() {
-        return new ClusterEntry(mode, route.endpoints(), route.primaryName(), tls, id.bindingPath());
+        return new ClusterEntry(mode, route.endpoints(), route.primaryName(), tls, id.bindingPath(), sharded);
     }
 
     /** The host that leads to the primary; in mode Cluster to any node, which names the others. */

@@ -35,6 +35,7 @@ final class PolicyValidator {
         return first(policy, use -> missing(use, policy, inputs))
                 .or(() -> first(policy, use -> forbidden(use, policy, inputs)))
                 .or(() -> first(policy, use -> unsafe(use, inputs)))
+                .or(() -> ServerRequirements.rejection(policy, inputs))
                 .or(() -> tooFewReplicas(policy, inputs))
                 .or(() -> prefixHeld(policy, held))
                 .or(() -> prefixTaken(policy, KeyPrefixes.open(policy, held), inputs))
@@ -88,7 +89,7 @@ final class PolicyValidator {
     }
 
     private static Optional<Acceptance> evicts(ClusterUse use, ClusterFacts cluster, String what, String entry) {
-        if (cluster.evictionPolicy() == null) {
+        if (cluster.evictionPolicy() == null && !cluster.observed()) {
             return Optional.of(Acceptance.rejected(
                     Reason.UNSAFE_EVICTION,
                     use.field() + ": whether " + use.cluster().described() + " may evict " + what
@@ -105,14 +106,16 @@ final class PolicyValidator {
     }
 
     private static Optional<Acceptance> forgets(ClusterUse use, ClusterFacts cluster, String what, String entry) {
-        if (!cluster.appendOnly() && use.cluster().kind() == ClusterKind.ExternalRedis) {
+        boolean loses = Boolean.FALSE.equals(cluster.durable());
+        if (loses && use.cluster().kind() == ClusterKind.ExternalRedis) {
             return Optional.of(Acceptance.rejected(
                     Reason.UNSAFE_EVICTION,
                     use.field() + ": " + use.cluster().described() + " has no append-only file and loses " + what
-                            + " when it restarts; set appendonly yes there, or point the clusterRef of " + entry
-                            + " to a Redis that has one"));
+                            + " when it restarts; set appendonly yes there, or set its spec.declared.durable to true"
+                            + " if it is durable in another way, or point the clusterRef of " + entry
+                            + " to a durable Redis"));
         }
-        return cluster.appendOnly()
+        return !loses
                 ? Optional.empty()
                 : Optional.of(Acceptance.rejected(
                         Reason.UNSAFE_EVICTION,
@@ -191,7 +194,7 @@ final class PolicyValidator {
     }
 
     private static List<String> warnings(Policy policy, WorkloadInputs inputs) {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(ServerRequirements.warnings(policy, inputs));
         for (ClusterUse use : policy.uses()) {
             ClusterFacts cluster = inputs.clusters().get(use.cluster());
             if (use.purpose() == Purpose.LIMIT && cluster.evicts()) {

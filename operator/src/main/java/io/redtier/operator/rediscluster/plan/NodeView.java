@@ -79,7 +79,13 @@ public record NodeView(
             boolean linkUp,
             String version,
             boolean copying,
-            boolean unsaved) {
+            boolean unsaved,
+            boolean valkey) {
+
+        /** Returns the product and its version, such as {@code Redis 8.2.1}. */
+        public String server() {
+            return (valkey ? "Valkey " : "Redis ") + version;
+        }
 
         /** Of one that copies nothing, and writes to its disk what it has to. */
         public Data(
@@ -91,7 +97,18 @@ public record NodeView(
                 String primaryHost,
                 boolean linkUp,
                 String version) {
-            this(role, replicationId, previousReplicationId, offset, keys, primaryHost, linkUp, version, false, false);
+            this(
+                    role,
+                    replicationId,
+                    previousReplicationId,
+                    offset,
+                    keys,
+                    primaryHost,
+                    linkUp,
+                    version,
+                    false,
+                    false,
+                    false);
         }
 
         /** Nothing is known. */

@@ -118,7 +118,8 @@ public final class Info {
                 version(),
                 copying,
                 text(text("aof_enabled").equals("1") ? "aof_last_write_status" : "rdb_last_bgsave_status")
-                        .equals("err"));
+                        .equals("err"),
+                !text("valkey_version").isEmpty());
     }
 
     /** Valkey reports a version of Redis, too, the one that its clients are to take it for. */

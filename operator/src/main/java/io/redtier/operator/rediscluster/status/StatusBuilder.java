@@ -23,6 +23,7 @@ import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Monitor;
+import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.DoubtfulValues;
@@ -67,6 +68,13 @@ final class StatusBuilder {
                 ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
         values.addAll(doubts);
         DoubtfulValues.condition(values).ifPresent(conditions::add);
+        EndOfSupport.condition(
+                        found.nodes().stream()
+                                .filter(NodeView::isUp)
+                                .map(node -> node.data().server())
+                                .toList(),
+                        now)
+                .ifPresent(conditions::add);
         status.setConditions(Conditions.merge(before.getConditions(), conditions, generation, now));
         status.setDetails(Brief.details(conditions));
         Optional<NodeView> primary = found.primary();

@@ -58,6 +58,57 @@ class ExternalRedisRulesTest {
     }
 
     @Test
+    void aLockInEffectStaysWithAWarningWhenTheEvictionPolicyIsNotReported() {
+        Resolution before = Given.catalog()
+                .external("shop", STANDALONE, "evictionPolicy: noeviction")
+                .with(LOCK)
+                .resolve();
+        String silent = "server: Redis 7.1.0";
+
+        Resolution after = Given.catalog()
+                .external("shop", STANDALONE, silent)
+                .with(LOCK)
+                .published(before)
+                .resolve();
+
+        assertAccepted(after, "shop/pay");
+        assertThat(Expectations.verdict(after, "shop/pay").warnings())
+                .singleElement()
+                .asString()
+                .contains("spec.locks.payment", "spec.declared.evictionPolicy");
+
+        Policy more = cachePolicy("shop/pay", 1, """
+                clusterRef: {kind: ExternalRedis, name: shop}
+                targetRefs: [{kind: Deployment, name: catalog}]
+                keyPrefix: "pay:"
+                locks: {payment: {lease: 10s}, refund: {lease: 10s}}
+                """);
+        Resolution extended = Given.catalog()
+                .external("shop", STANDALONE, silent)
+                .with(more)
+                .published(before)
+                .resolve();
+
+        assertRejected(extended, "shop/pay", Reason.UNSAFE_EVICTION, "spec.locks.refund");
+        assertThat(extended.document().orElseThrow().locks()).containsOnlyKeys("payment");
+    }
+
+    @Test
+    void aReportedEvictionPolicyOverridesTheDeclaredOne() {
+        assertRejected(
+                Given.catalog()
+                        .external(
+                                "shop",
+                                STANDALONE + ", declared: {evictionPolicy: noeviction}",
+                                "evictionPolicy: allkeys-lru")
+                        .with(LOCK)
+                        .resolve(),
+                "shop/pay",
+                Reason.UNSAFE_EVICTION,
+                "allkeys-lru");
+    }
+
+    @Test
     void theDocumentSaysWhereItIs() {
         Resolution resolution = Given.catalog()
                 .external(

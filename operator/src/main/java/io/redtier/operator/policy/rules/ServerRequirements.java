@@ -1,0 +1,91 @@
+package io.redtier.operator.policy.rules;
+
+import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.operator.policy.rules.Policy.ClusterUse;
+import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.LockEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Checks a policy against what an ExternalRedis does not report and the commands that it lacks. Pure. */
+final class ServerRequirements {
+
+    private ServerRequirements() {}
+
+    /** Rejects a new entry that needs an unknown property, and any lock that needs a missing command. */
+    static Optional<Acceptance> rejection(Policy policy, WorkloadInputs inputs) {
+        for (ClusterUse use : policy.uses()) {
+            List<String> unknown = unknown(use, inputs);
+            if (!unknown.isEmpty() && !isInEffect(use, inputs.publishedPart(policy.id()))) {
+                return Optional.of(Acceptance.rejected(Reason.UNSAFE_EVICTION, unknown.get(0)));
+            }
+        }
+        for (Map.Entry<String, LockEntry> lock : new TreeMap<>(policy.part().locks()).entrySet()) {
+            ClusterFacts cluster =
+                    inputs.clusters().get(ClusterId.parse(lock.getValue().cluster()));
+            if (lock.getValue().minReplicasAcked() > 0
+                    && cluster.missingCommands().contains("WAIT")) {
+                return Optional.of(Acceptance.rejected(
+                        Reason.INVALID,
+                        "spec.locks." + lock.getKey() + ".minReplicasAcked: "
+                                + cluster.id().described()
+                                + " does not have the WAIT command, so the lock could never be acquired; set it to 0"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the warnings for an accepted policy. */
+    static List<String> warnings(Policy policy, WorkloadInputs inputs) {
+        List<String> warnings = new ArrayList<>();
+        policy.uses().forEach(use -> warnings.addAll(unknown(use, inputs)));
+        new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
+            ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(cache.cluster()));
+            if (cache.readFrom() == CacheEntry.ReadFrom.PreferReplica
+                    && cluster.missingCommands().contains("ROLE")) {
+                warnings.add("spec.caches." + name + ".readFrom: "
+                        + cluster.id().described()
+                        + " does not have the ROLE command, so all reads go to the primary; remove readFrom");
+            }
+        });
+        return warnings;
+    }
+
+    private static List<String> unknown(ClusterUse use, WorkloadInputs inputs) {
+        ClusterFacts cluster = inputs.clusters().get(use.cluster());
+        boolean needsDurability = use.purpose() == Purpose.QUEUE || use.purpose() == Purpose.WRITE_BEHIND;
+        String subject = use.field() + ": " + use.cluster().described();
+        List<String> unknown = new ArrayList<>();
+        if ((needsDurability || use.purpose() == Purpose.LOCK) && cluster.evictionPolicy() == null) {
+            unknown.add(subject + " does not report its eviction policy and may evict this entry's keys; if it never"
+                    + " evicts keys, set its spec.declared.evictionPolicy to noeviction, or else use another Redis");
+        }
+        if (needsDurability && cluster.durable() == null) {
+            unknown.add(subject + " does not report whether it keeps its data when it restarts; if it does, set its"
+                    + " spec.declared.durable to true, or else use another Redis");
+        }
+        return unknown;
+    }
+
+    /** Whether the published document has this entry, on the same Redis and for the same purpose. */
+    private static boolean isInEffect(ClusterUse use, PolicyPart published) {
+        String name = use.field().split("\\.", 3)[2];
+        Optional<String> cluster =
+                switch (use.purpose()) {
+                    case LOCK ->
+                        Optional.ofNullable(published.locks().get(name)).map(LockEntry::cluster);
+                    case QUEUE ->
+                        Optional.ofNullable(published.queues().get(name)).map(queue -> queue.cluster());
+                    case WRITE_BEHIND ->
+                        Optional.ofNullable(published.caches().get(name))
+                                .filter(cache -> cache.strategy() == CacheEntry.Strategy.WriteBehind)
+                                .map(CacheEntry::cluster);
+                    case DEFAULT, CACHE, LIMIT -> Optional.empty();
+                };
+        return cluster.filter(use.cluster().text()::equals).isPresent();
+    }
+}

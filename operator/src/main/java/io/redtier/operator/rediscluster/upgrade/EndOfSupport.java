@@ -1,0 +1,68 @@
+package io.redtier.operator.rediscluster.upgrade;
+
+import io.redtier.operator.status.StatusCondition;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Warns about server versions that no longer get security fixes. The warning affects no other condition. Pure. */
+public final class EndOfSupport {
+
+    public static final String TYPE = "EndOfSupport";
+
+    private static final Pattern LINE = Pattern.compile("\\w+ \\d+\\.\\d+");
+
+    /**
+     * The first day without support. The dates of Redis are from its page "Redis Open Source version management", which
+     * no longer lists 7.0. Valkey maintains a minor version for three years. A version without an announced date is not
+     * listed.
+     */
+    private static final Map<String, LocalDate> ENDS = Map.of(
+            "Redis 7.0", LocalDate.MIN,
+            "Redis 7.2", LocalDate.of(2029, 12, 1),
+            "Redis 7.4", LocalDate.of(2029, 12, 1),
+            "Redis 8.0", LocalDate.of(2026, 12, 1),
+            "Redis 8.2", LocalDate.of(2030, 9, 1),
+            "Valkey 8.0", LocalDate.of(2027, 10, 1));
+
+    private static final String RECOMMENDED = "Redis 8.2";
+
+    private EndOfSupport() {}
+
+    /**
+     * Returns the condition if one of the servers is past its end of support.
+     *
+     * @param servers the product and version of each running Redis node, such as {@code Redis 8.0.2}
+     */
+    public static Optional<StatusCondition> condition(Collection<String> servers, Instant now) {
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        List<String> ended = servers.stream()
+                .map(LINE::matcher)
+                .filter(Matcher::lookingAt)
+                .map(Matcher::group)
+                .filter(line -> hasEnded(line, today))
+                .distinct()
+                .sorted()
+                .toList();
+        if (ended.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean recommends = ended.stream().allMatch(line -> line.startsWith("Redis")) && !hasEnded(RECOMMENDED, today);
+        return Optional.of(StatusCondition.isTrue(
+                TYPE,
+                "NoSecurityFixes",
+                "upstream support for " + String.join(" and ", ended)
+                        + " has ended, including security fixes; set spec.version or spec.image to a maintained version"
+                        + (recommends ? ", such as " + RECOMMENDED : "")));
+    }
+
+    private static boolean hasEnded(String line, LocalDate today) {
+        return !today.isBefore(ENDS.getOrDefault(line, LocalDate.MAX));
+    }
+}

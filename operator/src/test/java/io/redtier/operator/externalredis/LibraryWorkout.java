@@ -1,0 +1,120 @@
+package io.redtier.operator.externalredis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.Cache;
+import io.redtier.runtime.Listening;
+import io.redtier.runtime.LockHandle;
+import io.redtier.runtime.NewJob;
+import io.redtier.runtime.Queue;
+import io.redtier.runtime.Redtier;
+import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.Workers;
+import io.redtier.runtime.WriteBehind;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/** Uses the features of the library in the ways that put many keys or arguments into one command. */
+final class LibraryWorkout {
+
+    static final String POLICY = """
+            caches:
+              items: {ttl: 1h, readFrom: PreferReplica}
+              carts: {ttl: 1h, strategy: WriteBehind, writeBehind: {flushInterval: 100ms, batchSize: 10000}}
+            locks: {payment: {lease: 1m, fencing: true}}
+            queues: {mail: {}}
+            """;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private LibraryWorkout() {}
+
+    /** @param changes how many write-behind changes are written in one batch */
+    static void run(Redtier redtier, int changes) {
+        limits(redtier);
+        cache(redtier.cache("items", String.class));
+        try (LockHandle held = redtier.lock("payment").acquire("order")) {
+            assertThat(held.fencingToken()).isPresent();
+        }
+        queue(redtier.queue("mail", String.class));
+        writeBehind(redtier, changes);
+    }
+
+    /** Requests that arrive together are merged into one script, and so are the limits of one request. */
+    private static void limits(Redtier redtier) {
+        List<RequestAttributes> requests = IntStream.range(0, 20)
+                .mapToObj(i ->
+                        RequestAttributes.builder().clientIp("10.0.0." + i % 10).build())
+                .toList();
+        assertThat(redtier.limiter().checkAll(requests, () -> {}))
+                .noneMatch(decision -> decision.degraded())
+                .filteredOn(decision -> decision.allowed())
+                .hasSize(10);
+        assertThat(IntStream.range(0, 100)
+                        .mapToObj(i -> redtier.asyncLimiter().check("one", "subject-" + i, 1))
+                        .toList())
+                .extracting(stage -> stage.toCompletableFuture().join())
+                .allMatch(decision -> decision.allowed() && !decision.degraded());
+    }
+
+    private static void cache(Cache<String> cache) {
+        Map<String, String> values = IntStream.range(0, 50)
+                .mapToObj(i -> "item-" + i)
+                .collect(Collectors.toMap(key -> key, Function.identity()));
+        assertThat(cache.putAll(values)).isTrue();
+        assertThat(cache.getAll(values.keySet(), missing -> Map.of()).values())
+                .hasSize(values.size())
+                .allMatch(lookup -> lookup.isHit());
+        assertThat(cache.invalidateAll(values.keySet())).isTrue();
+        assertThat(cache.get("item-1", key -> "loaded").asOptional()).contains("loaded");
+        assertThat(cache.get("item-1", key -> "loaded again").asOptional()).contains("loaded");
+        assertThat(cache.invalidateAll()).isTrue();
+    }
+
+    private static void queue(Queue<String> queue) {
+        assertThat(queue.addAll(IntStream.range(0, 1_000)
+                        .mapToObj(i -> NewJob.of("later").after(Duration.ofHours(1)))
+                        .toList()))
+                .hasSize(1_000);
+        queue.add("now");
+        AtomicInteger handled = new AtomicInteger();
+        try (Workers workers = queue.work(job -> handled.incrementAndGet())) {
+            await("the job is handled").atMost(PATIENCE).until(() -> handled.get() == 1 && workers.running() == 0);
+        }
+    }
+
+    /** Writes changes that are all in one partition, and so in one batch. */
+    private static void writeBehind(Redtier redtier, int count) {
+        Cache<String> carts = redtier.cache("carts", String.class);
+        Stream.iterate(0, i -> i + 1)
+                .map(i -> "cart-" + i)
+                .filter(LibraryWorkout::isInFirstPartition)
+                .limit(count)
+                .forEach(key -> carts.put(key, "full"));
+        WriteBehind<String> changes = redtier.writeBehind("carts", String.class);
+        AtomicInteger written = new AtomicInteger();
+        Listening flusher =
+                changes.flushWith(batch -> written.addAndGet(batch.changes().size()));
+        try (flusher) {
+            await("all changes are written")
+                    .atMost(PATIENCE)
+                    .until(() -> changes.stats().pending() == 0);
+        }
+        assertThat(written).hasValue(count);
+    }
+
+    private static boolean isInFirstPartition(String key) {
+        CRC32 hash = new CRC32();
+        hash.update(key.getBytes(StandardCharsets.UTF_8));
+        return hash.getValue() % 8 == 0;
+    }
+}

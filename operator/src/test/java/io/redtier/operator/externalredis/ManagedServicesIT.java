@@ -1,0 +1,262 @@
+package io.redtier.operator.externalredis;
+
+import static io.redtier.operator.externalredis.ServiceProfile.AZURE_ENTERPRISE;
+import static io.redtier.operator.externalredis.ServiceProfile.AZURE_OSS;
+import static io.redtier.operator.externalredis.ServiceProfile.ELASTICACHE;
+import static io.redtier.operator.externalredis.ServiceProfile.ELASTICACHE_SERVERLESS;
+import static io.redtier.operator.externalredis.ServiceProfile.MEMORYDB;
+import static io.redtier.operator.externalredis.ServiceProfile.REDIS_CLOUD;
+import static io.redtier.operator.externalredis.ServiceProfile.REDIS_SOFTWARE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.externalredis.ExternalAddresses;
+import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.externalredis.WorkloadLogins;
+import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.operator.connection.NodeConnector;
+import io.redtier.operator.connection.Transport;
+import io.redtier.operator.leaderelection.Fence;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.redis.RedisDocuments;
+import io.redtier.operator.policy.rules.Acceptance;
+import io.redtier.operator.policy.rules.ExternalPolicies;
+import io.redtier.operator.policy.rules.Resolution;
+import io.redtier.operator.rediscluster.tls.GivenCertificates;
+import io.redtier.operator.status.Conditions;
+import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.tls.PemContext;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ServerSocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the operator's side and the library against simulations of managed Redis services. */
+@Isolated("changes Java's trust store")
+class ManagedServicesIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final NodeConnector CONNECTOR = new NodeConnector(PATIENCE, PATIENCE, Fence.open());
+    private static final String TRUST_STORE = "javax.net.ssl.trustStore";
+    private static final String SAFE = "declared: {evictionPolicy: noeviction, durable: true}";
+
+    private final Map<Object, Object> before = Map.copyOf(System.getProperties());
+
+    @TempDir
+    Path directory;
+
+    private SimulatedService service;
+    private ServiceProfile profile;
+    private Transport transport = Transport.PLAIN;
+
+    static Stream<ServiceProfile> profiles() {
+        return Stream.of(
+                ELASTICACHE_SERVERLESS,
+                ELASTICACHE,
+                MEMORYDB,
+                AZURE_OSS,
+                AZURE_ENTERPRISE,
+                REDIS_CLOUD,
+                REDIS_SOFTWARE);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        for (String property : List.of(TRUST_STORE, TRUST_STORE + "Password")) {
+            System.getProperties().compute(property, (name, value) -> before.get(name));
+        }
+        service.close();
+    }
+
+    /** Every server is declared safe, so that all features of the library meet the restrictions of every profile. */
+    @ParameterizedTest
+    @MethodSource("profiles")
+    void policiesWorkWithTheDocumentedCommands(ServiceProfile simulated) throws Exception {
+        start(
+                simulated,
+                simulated.equals(AZURE_OSS) ? publicCertificate("localhost") : ServerSocketFactory.getDefault());
+        ExternalRedis external = observe(SAFE);
+        assertThat(condition(external, "Ready").getStatus())
+                .as(condition(external, "Ready").getMessage())
+                .isEqualTo("True");
+        assertThat(external.getStatus().getWorkloadLogins()).isEqualTo(WorkloadLogins.Shared);
+        assertThat(external.getStatus().getSharded()).isEqualTo(profile.singleSlot() && !profile.clusterMode());
+        Resolution resolution = ExternalPolicies.resolve(external, LibraryWorkout.POLICY);
+        Acceptance verdict = ExternalPolicies.verdict(resolution);
+        assertThat(verdict.isAccepted()).as(verdict.message()).isTrue();
+        assertThat(verdict.warnings())
+                .hasSize(profile.disabled().contains("ROLE") ? 1 : 0)
+                .allMatch(warning -> warning.contains("does not have the ROLE command"));
+
+        PolicyDocument document = resolution.document().orElseThrow().withGeneration(1);
+        RedisDocuments documents = new RedisDocuments(CONNECTOR);
+        ClusterEndpoint endpoint = new ClusterEndpoint(
+                ExternalAddresses.nodes(external.getStatus(), NodeRole.Primary),
+                List.of(),
+                null,
+                SimulatedService.PASSWORD,
+                transport,
+                true);
+        try (Redtier redtier = library(document)) {
+            LibraryWorkout.run(redtier, profile.equals(ELASTICACHE_SERVERLESS) ? 2_100 : 10);
+            documents.startGeneration(endpoint, "catalog:", "items", Duration.ofHours(1));
+            await("the operator reads the instance's report").atMost(PATIENCE).until(() -> documents
+                    .readHash(endpoint, KeySchema.reportsKey(document.workload()))
+                    .orElseThrow()
+                    .containsKey("catalog-0"));
+        }
+
+        assertThat(service.violations()).isEmpty();
+        String page = Files.readString(Path.of("../docs/external-redis.md"));
+        String section = page.substring(page.indexOf("## Commands"), page.indexOf("## Conditions"));
+        assertThat(service.commands())
+                .filteredOn(command -> !section.contains("`" + command + "`") && !section.contains("`" + command + " "))
+                .as("commands that docs/external-redis.md does not list")
+                .isEmpty();
+    }
+
+    @Test
+    void anEvictionPolicyThatIsNotReportedIsUnknownUntilItIsDeclared() throws IOException {
+        start(ELASTICACHE_SERVERLESS, ServerSocketFactory.getDefault());
+        String lock = "locks: {payment: {lease: 10s}}";
+
+        ExternalRedis silent = observe("declared: {}");
+        assertThat(silent.getStatus().getEvictionPolicy()).isNull();
+        assertThat(silent.getStatus().getAppendOnly()).isNull();
+        assertThat(condition(silent, "KeepsKeys").getStatus()).isEqualTo("Unknown");
+        assertThat(rejection(silent, lock)).contains("does not report", "spec.declared.evictionPolicy");
+
+        ExternalRedis declared = observe("declared: {evictionPolicy: volatile-lru}");
+        assertThat(condition(declared, "KeepsKeys").getReason()).isEqualTo("MayEvict");
+        assertThat(rejection(declared, lock)).contains("volatile-lru");
+    }
+
+    @Test
+    void aQueueNeedsAnAppendOnlyFileOrDeclaredDurability() throws IOException {
+        start(MEMORYDB, ServerSocketFactory.getDefault());
+
+        assertThat(rejection(observe("declared: {}"), "queues: {mail: {}}")).contains("spec.declared.durable");
+    }
+
+    @Test
+    void operatorAndLibraryNameTheMissingWaitCommand() throws IOException {
+        start(REDIS_CLOUD, ServerSocketFactory.getDefault());
+        ExternalRedis external = observe(SAFE);
+
+        assertThat(external.getStatus().getMissingCommands()).containsExactly("ROLE", "WAIT");
+        assertThat(rejection(external, "locks: {payment: {lease: 10s, minReplicasAcked: 1}}"))
+                .contains("does not have the WAIT command");
+
+        byte[] json = PolicyDocuments.write(ExternalPolicies.resolve(external, "locks: {payment: {lease: 10s}}")
+                .document()
+                .orElseThrow()
+                .withGeneration(1));
+        String acknowledged = new String(json, UTF_8).replaceAll("(\"minReplicasAcked\" ?: ?)0", "$11");
+        try (Redtier redtier = library(PolicyDocuments.read(acknowledged.getBytes(UTF_8)))) {
+            assertThatThrownBy(() -> redtier.lock("payment").tryAcquire("order"))
+                    .hasMessageContainingAll("needs the WAIT command", "set minReplicasAcked to 0");
+        }
+    }
+
+    @Test
+    void aPublicCertificateForAnotherHostIsRejected() throws Exception {
+        start(AZURE_OSS, publicCertificate("other.example.com"));
+
+        assertThat(condition(observe(SAFE), "Ready").getReason()).isEqualTo("CertificateRefused");
+    }
+
+    private void start(ServiceProfile simulated, ServerSocketFactory sockets) throws IOException {
+        profile = simulated;
+        service = new SimulatedService(simulated, directory, sockets);
+    }
+
+    /** Returns sockets with a certificate for this host alone, from a CA that is put into Java's trust store. */
+    private ServerSocketFactory publicCertificate(String host) throws IOException, GeneralSecurityException {
+        GivenCertificates given = GivenCertificates.of(host);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setCertificateEntry(
+                "ca",
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(
+                                new ByteArrayInputStream(given.authority().getBytes(UTF_8))));
+        Path file = directory.resolve("trust.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, "changeit".toCharArray());
+        }
+        System.setProperty(TRUST_STORE, file.toString());
+        System.setProperty(TRUST_STORE + "Password", "changeit");
+        transport = Transport.tls("", "localhost", "");
+        return PemContext.of(
+                        given.authority(),
+                        given.server().certificate() + given.server().key())
+                .getServerSocketFactory();
+    }
+
+    private ExternalRedis observe(String declared) {
+        ExternalRedis external = Serialization.unmarshal(
+                """
+                metadata: {namespace: shop, name: managed, uid: one, generation: 1}
+                spec: {mode: %s, endpoints: [{host: localhost, port: %s}], auth: {secretRef: {name: login}},
+                       tls: {enabled: %s}, %s}
+                """.formatted(
+                                profile.clusterMode() ? "Cluster" : "Standalone",
+                                service.port(),
+                                transport.tls().isPresent(),
+                                declared),
+                ExternalRedis.class);
+        ExternalAccess access = new ExternalAccess(
+                Optional.of(new ExternalAccess.Login(null, SimulatedService.PASSWORD)),
+                Optional.empty(),
+                Map.of(),
+                transport,
+                List.of());
+        Look look = new Observation(new Servers(CONNECTOR)).look(external, access, List.of(), user -> true);
+        external.setStatus(ExternalStatus.of(external, look, Instant.now()));
+        return external;
+    }
+
+    private Redtier library(PolicyDocument document) throws IOException {
+        Files.writeString(directory.resolve("shop.externalredis.managed.password"), SimulatedService.PASSWORD);
+        return Redtier.builder()
+                .document(document)
+                .bindingDirectory(directory)
+                .instanceName("catalog-0")
+                .commandTimeout(Duration.ofSeconds(10))
+                .build();
+    }
+
+    private static String rejection(ExternalRedis external, String entries) {
+        Acceptance verdict = ExternalPolicies.verdict(ExternalPolicies.resolve(external, entries));
+        assertThat(verdict.isAccepted()).isFalse();
+        return verdict.message();
+    }
+
+    private static Condition condition(ExternalRedis external, String type) {
+        return Conditions.find(external.getStatus().getConditions(), type).orElseThrow();
+    }
+}

@@ -1,0 +1,44 @@
+package io.redtier.operator.rediscluster.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.operator.status.StatusCondition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EndOfSupportTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "Redis 8.0.6, 2026-11-30, false",
+        "Redis 8.0.6, 2026-12-01, true",
+        "Valkey 8.0.6, 2026-12-01, false",
+        "Redis 7.0.15, 2026-01-01, true",
+        "Redis 7.4.2, 2026-12-01, false",
+        "Redis 8.2.1, 2030-08-31, false",
+        "Redis 8.2.1, 2030-09-01, true",
+        "Redis 8.20.0, 2031-01-01, false",
+        "Redis unstable, 2031-01-01, false"
+    })
+    void warnsFromTheDayOnWhichSupportEnds(String server, String day, boolean warns) {
+        assertThat(message(day, server).isPresent()).isEqualTo(warns);
+    }
+
+    @Test
+    void namesEachVersionOnceAndRecommendsOnlyAMaintainedOne() {
+        assertThat(message("2027-01-01", "Redis 8.0.2", "Redis 8.2.1", "Redis 8.0.6", "Redis 7.0.15"))
+                .contains("upstream support for Redis 7.0 and Redis 8.0 has ended, including security fixes; set"
+                        + " spec.version or spec.image to a maintained version, such as Redis 8.2");
+        assertThat(message("2031-01-01", "Redis 8.0.2").orElseThrow()).endsWith("a maintained version");
+        assertThat(message("2028-01-01", "Valkey 8.0.1").orElseThrow()).endsWith("a maintained version");
+    }
+
+    private static Optional<String> message(String day, String... servers) {
+        return EndOfSupport.condition(List.of(servers), Instant.parse(day + "T00:00:00Z"))
+                .map(StatusCondition::message);
+    }
+}
