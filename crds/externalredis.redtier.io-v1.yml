@@ -157,6 +157,39 @@ spec:
                 required:
                 - secretRef
                 type: object
+              declared:
+                description: 'Properties of the server that the operator cannot find
+                  out, as on some managed services. Default: only what the server
+                  reports.'
+                properties:
+                  durable:
+                    description: 'Whether the server keeps its data when it restarts.
+                      Queues and write-behind caches require this. Set it to true
+                      for a service that is durable without an append-only file, such
+                      as MemoryDB. Default: whether the server reports an append-only
+                      file, or unknown.'
+                    type: boolean
+                  evictionPolicy:
+                    description: 'The eviction policy (maxmemory-policy) of a server
+                      that does not report it. If the server reports a policy, this
+                      field is ignored. Default: the reported policy, or unknown.'
+                    enum:
+                    - allkeys-lfu
+                    - allkeys-lru
+                    - allkeys-random
+                    - noeviction
+                    - volatile-lfu
+                    - volatile-lru
+                    - volatile-random
+                    - volatile-ttl
+                    type: string
+                  sharded:
+                    description: 'Whether the endpoint is a proxy in front of several
+                      shards, so that all keys of a script must be in one hash slot.
+                      Ignored in Cluster mode. Default: detected with a script that
+                      names two keys.'
+                    type: boolean
+                type: object
               endpoints:
                 description: Addresses of the primary, of the sentinels, or of some
                   nodes of the Redis Cluster. The apps must be able to reach these
@@ -323,7 +356,8 @@ spec:
             properties:
               appendOnly:
                 description: Whether the server writes an append-only file (AOF).
-                  Queues and write-behind caches require AOF.
+                  Queues and write-behind caches require AOF. Absent if the server
+                  does not report it.
                 type: boolean
               conditions:
                 description: 'Conditions: Ready (the server is reachable, runs in
@@ -371,8 +405,16 @@ spec:
                 x-kubernetes-list-type: map
               evictionPolicy:
                 description: The eviction policy of the server (maxmemory-policy).
-                  Locks, queues and write-behind caches require noeviction.
+                  Locks, queues and write-behind caches require noeviction. Absent
+                  if the server does not report it.
                 type: string
+              missingCommands:
+                description: 'Optional commands that the server does not have: ROLE,
+                  which reads from replicas need, and WAIT, which minReplicasAcked
+                  needs.'
+                items:
+                  type: string
+                type: array
               nodes:
                 description: 'The Redis nodes: the primaries and the replicas that
                   they report.'
@@ -400,6 +442,10 @@ spec:
                 description: The server product and version, such as Redis 7.2.4 or
                   Valkey 8.0.1.
                 type: string
+              sharded:
+                description: Whether the endpoint is a proxy that requires all keys
+                  of a script to be in one hash slot.
+                type: boolean
               workloadLogins:
                 description: 'How workloads authenticate. Own: each workload has a
                   dedicated ACL user that can access only its keys. Shared: all workloads

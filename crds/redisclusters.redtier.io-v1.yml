@@ -897,14 +897,14 @@ spec:
                   rule: '!has(self.sourceRanges) || self.type == ''LoadBalancer'''
               image:
                 description: Container image of Redis 7.0 or later, or of Valkey 8.0
-                  or later, such as registry.example.com/redis:8.0.2. Set either this
+                  or later, such as registry.example.com/redis:8.2.1. Set either this
                   field or version.
                 maxLength: 512
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
                 - message: use the form registry/name:tag, without https:// or spaces,
-                    such as registry.example.com/redis:8.0.2
+                    such as registry.example.com/redis:8.2.1
                   rule: self.matches('^[^[:space:]]*$') && !self.contains('://')
               maintenanceWindow:
                 description: 'When the operator can make disruptive changes: restarts
@@ -1768,22 +1768,22 @@ spec:
                   rule: '!has(self.clientCertificates) || self.clientCertificates
                     != ''Required'' || (!has(self.secretRef) && !has(self.certManager))'
               version:
-                description: Redis version, 7.0 or later, such as "8.0" or "8.0.2".
+                description: Redis version, 7.0 or later, such as "8.2" or "8.2.1".
                   The pods run the image redis:<version>. Set either this field or
                   image.
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:
                 - message: use a quoted Redis version of 7.0 or later, for example
-                    "8.0" or "8.0.2"; for Valkey or another registry, set image instead
+                    "8.2" or "8.2.1"; for Valkey or another registry, set image instead
                   rule: self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')
             required:
             - memory
             - mode
             type: object
             x-kubernetes-validations:
-            - message: set exactly one of version (for example "8.0", which runs the
-                image redis:8.0) and image
+            - message: set exactly one of version (for example "8.2", which runs the
+                image redis:8.2) and image
               rule: has(self.version) != has(self.image)
             - fieldPath: .replicas
               message: 'Sentinel mode requires at least 1 replica to fail over to;

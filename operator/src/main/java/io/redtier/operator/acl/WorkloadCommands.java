@@ -59,8 +59,11 @@ public final class WorkloadCommands {
     private static final List<String> SOMEWHERE = words("""
             client|capa client|no-touch client|setinfo waitaof
 
-            delex delifeq digest increx xackdel xcfgset xdelex
+            delex delifeq digest increx xackdel xcfgset xdelex xidmprecord xnack
             hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime hpttl hsetex httl
+
+            arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext arop
+            arring arscan arseek arset
 
             vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim
 

@@ -99,7 +99,7 @@ class ExternalRedisIT {
         RedisProcess redis = servers.redis();
         try (Jedis jedis = redis.connect()) {
             // As on ElastiCache.
-            jedis.aclSetUser("app", "on", ">a p/p", "~*", "&*", "+@all", "-acl", "-config");
+            jedis.aclSetUser("app", "on", ">a p/p", "~*", "&*", "+@all", "-acl", "-config", "-memory");
         }
         LimitedApp app = start(
                 "external-shared",

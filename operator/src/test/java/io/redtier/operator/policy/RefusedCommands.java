@@ -14,7 +14,8 @@ final class RefusedCommands {
     static {
         refuse("lists, counts or empties the keys of everybody", """
                 keys scan clusterscan randomkey dbsize flushall flushdb sflush swapdb cluster|countkeysinslot cluster|getkeysinslot
-                sort sort_ro ts.mget ts.mrange ts.mrevrange ts.queryindex hotkeys|get hotkeys|reset hotkeys|start hotkeys|stop""");
+                sort sort_ro ts.mget ts.mrange ts.mrevrange ts.queryindex hotkeys|get hotkeys|reset hotkeys|start hotkeys|stop
+                hotkeys|help trimslots""");
         refuse("took keys of others in a version in use", "msetex");
         refuse("writes data of any form, or sends it elsewhere", "restore restore-asking migrate");
         refuse("functions are everybody's", """

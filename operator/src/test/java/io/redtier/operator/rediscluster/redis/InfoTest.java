@@ -13,6 +13,10 @@ class InfoTest {
                         .data()
                         .version())
                 .isEqualTo("8.0.1");
+        assertThat(Info.parse("redis_version:7.2.4\r\nvalkey_version:8.0.1\r\n")
+                        .data()
+                        .server())
+                .isEqualTo("Valkey 8.0.1");
     }
 
     @Test

@@ -88,6 +88,15 @@ class StatusBuilderTest {
     }
 
     @Test
+    void aVersionPastItsEndOfSupportIsOnlyAWarning() {
+        RedisClusterStatus status = look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
+
+        assertThat(message(status, "EndOfSupport")).contains("Redis 7.0", "Redis 8.2");
+        assertThat(status.getPhase()).isEqualTo(Phase.Ready);
+        assertThat(ready(status)).isEqualTo("True Serving");
+    }
+
+    @Test
     void aPrimaryThatClientsDoNotReachIsNotReady() {
         List<NodeView> nodes = List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100));
         barrier = ClientAccess.missing(
