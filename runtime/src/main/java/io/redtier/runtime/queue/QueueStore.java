@@ -104,7 +104,6 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
         List<byte[]> arguments = new ArrayList<>(List.of(bytes(keys.base()), bytes(Tokens.next())));
         for (Sent job : jobs) {
             named.add(keys.job(job.id()));
-            arguments.add(bytes(job.id()));
             arguments.add(job.payload());
             arguments.add(bytes(job.delay().toMillis()));
         }

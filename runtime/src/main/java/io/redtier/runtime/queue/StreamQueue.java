@@ -35,9 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class StreamQueue<T> implements Queue<T> {
     private static final Logger LOG = LoggerFactory.getLogger(StreamQueue.class);
     private static final int MOST_JOBS = 1000;
-    /** A job takes four arguments, and ElastiCache Serverless accepts 3,999 in one command. */
-    private static final int MOST_JOBS_PER_ADD = 990;
-
     private static final int MOST_BYTES = 2 << 20;
 
     private final String name;
@@ -90,7 +87,7 @@ public final class StreamQueue<T> implements Queue<T> {
         List<Sent> chunk = new ArrayList<>();
         long bytes = 0;
         for (Sent job : all) {
-            if (chunk.size() == MOST_JOBS_PER_ADD || bytes + job.payload().length > MOST_BYTES) {
+            if (chunk.size() == MOST_JOBS || bytes + job.payload().length > MOST_BYTES) {
                 send(store, chunk, added);
                 bytes = 0;
             }
