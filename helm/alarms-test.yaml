@@ -81,6 +81,43 @@ tests:
           - {labels: '{alertname="RedisMemoryHigh", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisSlowCommands", namespace="bad", rediscluster="shop"}', value: 1}
 
+  - name: exporters that do not belong to Redtier
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redis_up{namespace="foreign", pod="shop-0"}', values: '0x60'}
+      - {series: 'redis_cpu_user_main_thread_seconds_total{namespace="foreign", pod="shop-0"}', values: '0+40x60'}
+      - {series: 'redis_cpu_sys_main_thread_seconds_total{namespace="foreign", pod="shop-0"}', values: '0+8x60'}
+      - {series: 'redis_memory_used_bytes{namespace="foreign", pod="shop-0"}', values: '91x60'}
+      - {series: 'redis_memory_max_bytes{namespace="foreign", pod="shop-0"}', values: '100x60'}
+      - {series: 'redis_keyspace_hits_total{namespace="foreign", pod="shop-0"}', values: '0+7900x60'}
+      - {series: 'redis_keyspace_misses_total{namespace="foreign", pod="shop-0"}', values: '0+2100x60'}
+      - {series: 'redis_connected_clients{namespace="foreign", pod="shop-0"}', values: '10001x60'}
+      - {series: 'redis_rejected_connections_total{namespace="foreign", pod="shop-0"}', values: '0x57 3x3'}
+      - {series: 'redis_slowlog_last_id{namespace="foreign", pod="shop-0"}', values: '0+11x60'}
+      - {series: 'redis_evicted_keys_total{namespace="foreign", pod="shop-0"}', values: '0+70x60'}
+      - {series: 'redis_latest_fork_seconds{namespace="foreign", pod="shop-0"}', values: '0.51x60'}
+      - {series: 'redis_max_clients{namespace="foreign", pod="shop-0"}', values: '10000x60'}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS)', eval_time: 59m, exp_samples: []}
+
+  - name: connections near the default maxclients
+    interval: 1m
+    input_series:
+      - {series: 'redis_connected_clients{namespace="bad", rediscluster="shop", pod="shop-0"}', values: '8001x10'}
+      - {series: 'redis_max_clients{namespace="bad", rediscluster="shop", pod="shop-0"}', values: '10000x10'}
+      - {series: 'redis_connected_clients{namespace="good", rediscluster="shop", pod="shop-0"}', values: '8000x10'}
+      - {series: 'redis_max_clients{namespace="good", rediscluster="shop", pod="shop-0"}', values: '10000x10'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: RedisClientsHigh
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: bad, rediscluster: shop, pod: shop-0}
+            exp_annotations:
+              summary: A Redis node has many client connections
+              description: Pod shop-0 of RedisCluster bad/shop has 8001 connections.
+              runbook_url: docs/runbooks.md#redisclientshigh
+
   - name: figures of the operator and of instances
     interval: 1m
     input_series:

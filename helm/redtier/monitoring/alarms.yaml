@@ -2,10 +2,11 @@
 # file. A number followed by a name is a threshold that the chart takes from alarms.thresholds. Each alert has a section
 # in docs/runbooks.md.
 groups:
+  # The label rediscluster distinguishes the exporters of Redtier from other Redis exporters.
   - name: redis
     rules:
       - alert: RedisDown
-        expr: redis_up == 0
+        expr: redis_up{rediscluster!=""} == 0
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -14,7 +15,7 @@ groups:
           runbook_url: docs/runbooks.md#redisdown
       - alert: RedisCpuHigh
         expr: |
-          100 * (rate(redis_cpu_user_main_thread_seconds_total[2m]) + rate(redis_cpu_sys_main_thread_seconds_total[2m]))
+          100 * (rate(redis_cpu_user_main_thread_seconds_total{rediscluster!=""}[2m]) + rate(redis_cpu_sys_main_thread_seconds_total{rediscluster!=""}[2m]))
             > 75 # cpuPercent
         for: 2m
         labels: {severity: warning}
@@ -24,7 +25,7 @@ groups:
           runbook_url: docs/runbooks.md#rediscpuhigh
       - alert: RedisMemoryHigh
         expr: |
-          100 * redis_memory_used_bytes / (redis_memory_max_bytes > 0)
+          100 * redis_memory_used_bytes{rediscluster!=""} / (redis_memory_max_bytes{rediscluster!=""} > 0)
             > 90 # memoryPercent
         for: 5m
         labels: {severity: warning}
@@ -36,8 +37,8 @@ groups:
         # Ignores low traffic, because queues and reports alone read 20 keys per second that often do not exist. A new
         # cache also needs time to fill.
         expr: |
-          100 * sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total[15m]))
-            / (sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total[15m]) + rate(redis_keyspace_misses_total[15m])) > 100)
+          100 * sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total{rediscluster!=""}[15m]))
+            / (sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total{rediscluster!=""}[15m]) + rate(redis_keyspace_misses_total{rediscluster!=""}[15m])) > 100)
             < 80 # hitRatePercent
         for: 15m
         labels: {severity: info}
@@ -47,8 +48,10 @@ groups:
           runbook_url: docs/runbooks.md#redishitratelow
       - alert: RedisClientsHigh
         expr: |
-          redis_connected_clients
+          redis_connected_clients{rediscluster!=""}
             > 10000 # clients
+          or redis_connected_clients{rediscluster!=""} and 100 * redis_connected_clients{rediscluster!=""} / redis_max_clients{rediscluster!=""}
+            > 80 # clientsPercent
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -56,7 +59,7 @@ groups:
           description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} has {{ $value }} connections.
           runbook_url: docs/runbooks.md#redisclientshigh
       - alert: RedisConnectionsRejected
-        expr: increase(redis_rejected_connections_total[5m]) > 0
+        expr: increase(redis_rejected_connections_total{rediscluster!=""}[5m]) > 0
         labels: {severity: critical}
         annotations:
           summary: Redis is rejecting connections
@@ -64,7 +67,7 @@ groups:
           runbook_url: docs/runbooks.md#redisconnectionsrejected
       - alert: RedisSlowCommands
         expr: |
-          60 * rate(redis_slowlog_last_id[5m])
+          60 * rate(redis_slowlog_last_id{rediscluster!=""}[5m])
             > 10 # slowCommandsPerMinute
         for: 5m
         labels: {severity: warning}
@@ -74,7 +77,7 @@ groups:
           runbook_url: docs/runbooks.md#redisslowcommands
       - alert: RedisEvictions
         expr: |
-          rate(redis_evicted_keys_total[5m])
+          rate(redis_evicted_keys_total{rediscluster!=""}[5m])
             > 1 # evictionsPerSecond
         for: 15m
         labels: {severity: info}
@@ -84,7 +87,7 @@ groups:
           runbook_url: docs/runbooks.md#redisevictions
       - alert: RedisForkSlow
         expr: |
-          redis_latest_fork_seconds
+          redis_latest_fork_seconds{rediscluster!=""}
             > 0.5 # forkSeconds
         labels: {severity: warning}
         annotations:
