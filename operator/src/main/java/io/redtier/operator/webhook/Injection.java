@@ -1,6 +1,7 @@
 package io.redtier.operator.webhook;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -31,6 +32,9 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
     /** The sidecar, or no pod. */
     static final String REQUIRED = "required";
 
+    /** For the pod of {@code helm test}, which has no workload and only checks that the webhook is called. */
+    private static final String CHECK = "check";
+
     private static final String SIDECAR = "true";
     private static final String POLICY = "redtier-policy";
     private static final String BINDING = "redtier-binding";
@@ -43,6 +47,9 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
     public static Injection of(Pod asked, String namespace, InjectionSettings settings, String quietToken) {
         Map<String, String> labels = asked.getMetadata().getLabels();
         String mode = labels == null ? "" : labels.getOrDefault(LABEL, "");
+        if (mode.equals(CHECK) && InjectedPod.workloadOf(asked, namespace).isEmpty()) {
+            return new Injection(marked(asked), List.of(), null);
+        }
         if (!asksForSidecar(mode) && !mode.equals(MOUNT)) {
             return refused(asked, unknown(mode));
         }
@@ -72,14 +79,25 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
         redirection.takeOver();
         SidecarContainer.letServeOn(redirection.container(), pod.getSpec().getTerminationGracePeriodSeconds());
         SidecarContainer.authorizeHooks(pod, quietToken);
-        List<Container> before = new ArrayList<>(List.of(sidecar));
-        before.addAll(pod.getSpec().getInitContainers());
+        MeshProxy.bypass(pod, SidecarContainer.MANAGEMENT);
+        List<Container> before = new ArrayList<>(pod.getSpec().getInitContainers());
+        before.add(MeshProxy.positionAfterMesh(before), sidecar);
         pod.getSpec().setInitContainers(before);
         letPull(pod, settings);
         return new Injection(
                 pod,
                 annotations.mistakes().stream().map(why -> "Redtier: " + why).toList(),
                 null);
+    }
+
+    private static Pod marked(Pod asked) {
+        Pod pod = new PodBuilder(asked).build();
+        for (Container container : pod.getSpec().getContainers()) {
+            Set<EnvVar> environment = new LinkedHashSet<>(container.getEnv());
+            environment.add(new EnvVar("REDTIER_WEBHOOK", "reached", null));
+            container.setEnv(List.copyOf(environment));
+        }
+        return pod;
     }
 
     private static void letPull(Pod pod, InjectionSettings settings) {

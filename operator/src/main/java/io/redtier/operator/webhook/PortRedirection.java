@@ -34,7 +34,7 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
         for (Container container : pod.getSpec().getContainers()) {
             for (ContainerPort port : container.getPorts()) {
                 boolean tcp = port.getProtocol() == null || port.getProtocol().equals("TCP");
-                if (port.getName() != null && tcp) {
+                if (port.getName() != null && tcp && !MeshProxy.isPartOfMesh(container)) {
                     named.add(new PortRedirection(container, port, null));
                 }
             }

@@ -23,7 +23,7 @@ final class SidecarContainer {
     static final String NAME = "redtier";
     static final String PORT_OF_APP = "REDTIER_APP_PORT";
     static final int PORT = 15080;
-    private static final int MANAGEMENT = 15901;
+    static final int MANAGEMENT = 15901;
     /** What the chart's PodMonitor calls that port. */
     private static final String METRICS = "redtier-metrics";
 
