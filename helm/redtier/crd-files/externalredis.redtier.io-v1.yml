@@ -396,6 +396,9 @@ spec:
                 x-kubernetes-list-map-keys:
                 - address
                 x-kubernetes-list-type: map
+              observedGeneration:
+                description: The metadata.generation that this status describes.
+                type: integer
               server:
                 description: The server product and version, such as Redis 7.2.4 or
                   Valkey 8.0.1.

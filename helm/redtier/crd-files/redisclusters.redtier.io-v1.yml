@@ -629,6 +629,68 @@ spec:
                       slots fail. Default: false.'
                     type: boolean
                 type: object
+              commonMetadata:
+                description: 'Labels and annotations for all objects of this RedisCluster,
+                  including its pods and PersistentVolumeClaims. Changing them does
+                  not restart Redis. Default: none.'
+                properties:
+                  annotations:
+                    additionalProperties:
+                      maxLength: 1024
+                      type: string
+                    description: 'Annotations for all objects. Default: none.'
+                    maxProperties: 16
+                    type: object
+                    x-kubernetes-validations:
+                    - message: one of these annotations is reserved for Redtier or
+                        Kubernetes; use a custom key, such as example.com/team
+                      messageExpression: self.filter(k, k.matches('^([^/]*[.])?(redtier|kubernetes|k8s)[.]io/')
+                        && !(k in ['app.kubernetes.io/part-of', 'app.kubernetes.io/version']))[0]
+                        + ' is reserved for Redtier or Kubernetes; use a custom key,
+                        such as example.com/team'
+                      rule: '!self.exists(k, k.matches(''^([^/]*[.])?(redtier|kubernetes|k8s)[.]io/'')
+                        && !(k in [''app.kubernetes.io/part-of'', ''app.kubernetes.io/version'']))'
+                    - message: one of these keys is not a valid key; use an optional
+                        DNS prefix and at most 63 letters, digits, dashes, underscores
+                        and dots, such as example.com/team
+                      messageExpression: self.filter(k, !k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))[0]
+                        + ' is not a valid key; use an optional DNS prefix and at
+                        most 63 letters, digits, dashes, underscores and dots, such
+                        as example.com/team'
+                      rule: '!self.exists(k, !k.matches(''^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
+                  labels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: 'Labels for all objects, for example team: shop.
+                      Default: none.'
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: one of these labels is reserved for Redtier or Kubernetes;
+                        use a custom key, such as example.com/team
+                      messageExpression: self.filter(k, (k.matches('^([^/]*[.])?(redtier|kubernetes|k8s)[.]io/')
+                        && !(k in ['app.kubernetes.io/part-of', 'app.kubernetes.io/version']))
+                        || k in ['rediscluster', 'controller-revision-hash', 'pod-template-hash',
+                        'controller-uid', 'job-name'])[0] + ' is reserved for Redtier
+                        or Kubernetes; use a custom key, such as example.com/team'
+                      rule: '!self.exists(k, (k.matches(''^([^/]*[.])?(redtier|kubernetes|k8s)[.]io/'')
+                        && !(k in [''app.kubernetes.io/part-of'', ''app.kubernetes.io/version'']))
+                        || k in [''rediscluster'', ''controller-revision-hash'', ''pod-template-hash'',
+                        ''controller-uid'', ''job-name''])'
+                    - message: one of these keys is not a valid key; use an optional
+                        DNS prefix and at most 63 letters, digits, dashes, underscores
+                        and dots, such as example.com/team
+                      messageExpression: self.filter(k, !k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))[0]
+                        + ' is not a valid key; use an optional DNS prefix and at
+                        most 63 letters, digits, dashes, underscores and dots, such
+                        as example.com/team'
+                      rule: '!self.exists(k, !k.matches(''^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
+                    - message: label values can contain only letters, digits, '-',
+                        '_' and '.', and must start and end with a letter or digit;
+                        use an annotation for other values
+                      rule: self.all(k, self[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
+                type: object
               config:
                 additionalProperties:
                   maxLength: 4096
@@ -705,8 +767,8 @@ spec:
                     type: boolean
                   image:
                     description: 'Container image of redis_exporter, version 1.83
-                      or later. Default: the value exporterImage of the operator''s
-                      Helm chart.'
+                      or later (1.87 or later with TLS). Default: the value exporterImage
+                      of the operator''s Helm chart.'
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -1652,6 +1714,17 @@ spec:
                     self.replicas, self.replicas / 2 + 1])'
                   rule: '!has(self.quorum) || !has(self.replicas) || self.quorum <=
                     self.replicas'
+              serviceMesh:
+                description: 'The service mesh that the pods join. Changing it restarts
+                  the pods. Default: Excluded for new RedisClusters. The pods of a
+                  RedisCluster created before this field existed follow the settings
+                  of their namespace.'
+                enum:
+                - Excluded
+                - Istio
+                - IstioAmbient
+                - Linkerd
+                type: string
               shards:
                 description: Number of shards (primaries). Required in Cluster mode,
                   and at least 3. When the number changes, the operator rebalances

@@ -178,14 +178,17 @@ spec:
   template:
     metadata:
       annotations:
+        linkerd.io/inject: "disabled"
         redtier.io/config-checksum: "01a551e139275c0a"
       labels:
         app.kubernetes.io/component: "redis"
         app.kubernetes.io/instance: "shop"
         app.kubernetes.io/managed-by: "redtier-operator"
         app.kubernetes.io/name: "redtier"
+        istio.io/dataplane-mode: "none"
         redtier.io/cluster: "shop"
         redtier.io/component: "redis"
+        sidecar.istio.io/inject: "false"
     spec:
       affinity:
         podAntiAffinity:

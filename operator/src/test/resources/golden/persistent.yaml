@@ -208,14 +208,17 @@ spec:
   template:
     metadata:
       annotations:
+        linkerd.io/inject: "disabled"
         redtier.io/config-checksum: "6627799c40d70ac5"
       labels:
         app.kubernetes.io/component: "redis"
         app.kubernetes.io/instance: "shop"
         app.kubernetes.io/managed-by: "redtier-operator"
         app.kubernetes.io/name: "redtier"
+        istio.io/dataplane-mode: "none"
         redtier.io/cluster: "shop"
         redtier.io/component: "redis"
+        sidecar.istio.io/inject: "false"
     spec:
       affinity:
         podAntiAffinity:
@@ -485,13 +488,17 @@ spec:
   serviceName: "shop-sentinel-nodes"
   template:
     metadata:
+      annotations:
+        linkerd.io/inject: "disabled"
       labels:
         app.kubernetes.io/component: "sentinel"
         app.kubernetes.io/instance: "shop"
         app.kubernetes.io/managed-by: "redtier-operator"
         app.kubernetes.io/name: "redtier"
+        istio.io/dataplane-mode: "none"
         redtier.io/cluster: "shop"
         redtier.io/component: "sentinel"
+        sidecar.istio.io/inject: "false"
     spec:
       affinity:
         podAntiAffinity:

@@ -197,14 +197,17 @@ spec:
   template:
     metadata:
       annotations:
+        linkerd.io/inject: "disabled"
         redtier.io/config-checksum: "5b78eb81a4a6d83e"
       labels:
         app.kubernetes.io/component: "redis"
         app.kubernetes.io/instance: "shop"
         app.kubernetes.io/managed-by: "redtier-operator"
         app.kubernetes.io/name: "redtier"
+        istio.io/dataplane-mode: "none"
         redtier.io/cluster: "shop"
         redtier.io/component: "redis"
+        sidecar.istio.io/inject: "false"
     spec:
       affinity:
         podAntiAffinity:

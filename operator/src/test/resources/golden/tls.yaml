@@ -225,14 +225,17 @@ spec:
   template:
     metadata:
       annotations:
+        linkerd.io/inject: "disabled"
         redtier.io/config-checksum: "5b78eb81a4a6d83e"
       labels:
         app.kubernetes.io/component: "redis"
         app.kubernetes.io/instance: "shop"
         app.kubernetes.io/managed-by: "redtier-operator"
         app.kubernetes.io/name: "redtier"
+        istio.io/dataplane-mode: "none"
         redtier.io/cluster: "shop"
         redtier.io/component: "redis"
+        sidecar.istio.io/inject: "false"
     spec:
       affinity:
         podAntiAffinity:
@@ -495,14 +498,17 @@ spec:
   template:
     metadata:
       annotations:
+        linkerd.io/inject: "disabled"
         redtier.io/certificate: "1f"
       labels:
         app.kubernetes.io/component: "sentinel"
         app.kubernetes.io/instance: "shop"
         app.kubernetes.io/managed-by: "redtier-operator"
         app.kubernetes.io/name: "redtier"
+        istio.io/dataplane-mode: "none"
         redtier.io/cluster: "shop"
         redtier.io/component: "sentinel"
+        sidecar.istio.io/inject: "false"
     spec:
       affinity:
         podAntiAffinity:

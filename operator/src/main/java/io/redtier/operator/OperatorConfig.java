@@ -71,11 +71,14 @@ public interface OperatorConfig {
         Optional<List<String>> imagePullSecrets();
 
         /**
-         * The exporter of RedisClusters that name none. Version 1.87 and later count errors of their own on every
-         * server: they ask for COMMANDLOG, which few have.
+         * The exporter of RedisClusters that name none. Versions before 1.87 ignore the TLS server name. Versions 1.87
+         * and 1.88 cause error replies on every server that lacks COMMANDLOG.
          */
-        @WithDefault("docker.io/oliver006/redis_exporter:v1.86.0")
+        @WithDefault("docker.io/oliver006/redis_exporter:v1.89.0")
         String exporterImage();
+
+        /** CIDRs of the Kubernetes nodes, if the operator runs on the host network. NetworkPolicies allow them. */
+        Optional<List<String>> operatorNetworks();
     }
 
     /** How the operator talks to Redis nodes and sentinels. */

@@ -15,6 +15,9 @@ import lombok.Data;
 @Data
 public class ExternalRedisStatus {
 
+    @JsonPropertyDescription("The metadata.generation that this status describes.")
+    private Long observedGeneration;
+
     @JsonPropertyDescription("The server product and version, such as Redis 7.2.4 or Valkey 8.0.1.")
     private String server;
 

@@ -19,7 +19,7 @@ public class ExporterSpec {
     private Boolean enabled;
 
     @JsonPropertyDescription(
-            "Container image of redis_exporter, version 1.83 or later. Default: the value exporterImage of the "
+            "Container image of redis_exporter, version 1.83 or later (1.87 or later with TLS). Default: the value exporterImage of the "
                     + "operator's Helm chart.")
     @Size(min = 1, max = 512)
     @ValidationRule(

@@ -284,6 +284,16 @@ public class RedisClusterSpec {
                     + "pod fields. Default: none.")
     private PodTemplate podTemplate;
 
+    @JsonPropertyDescription("Labels and annotations for all objects of this RedisCluster, including its pods and"
+            + " PersistentVolumeClaims. Changing them does not restart Redis. Default: none.")
+    private CommonMetadata commonMetadata;
+
+    // No default in the schema: the API server would also fill it in for existing objects, which would restart them.
+    @JsonPropertyDescription("The service mesh that the pods join. Changing it restarts the pods. Default: Excluded"
+            + " for new RedisClusters. The pods of a RedisCluster created before this field existed follow the"
+            + " settings of their namespace.")
+    private ServiceMesh serviceMesh;
+
     @JsonPropertyDescription(
             "Whether reconciliation is paused. While it is paused, the operator changes nothing and only updates the "
                     + "status. Default: false.")

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -15,6 +16,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.webhook.InjectionSettings;
@@ -74,27 +77,26 @@ public final class BackupJob {
         labels.put(Labels.CLUSTER, cluster.getMetadata().getName());
         labels.put(LABEL, backup.getMetadata().getName());
         return new JobBuilder()
-                .withNewMetadata()
-                .withName(name(backup))
-                .withNamespace(backup.getMetadata().getNamespace())
-                .withLabels(labels)
-                .addNewOwnerReference()
-                .withApiVersion(backup.getApiVersion())
-                .withKind(backup.getKind())
-                .withName(backup.getMetadata().getName())
-                .withUid(backup.getMetadata().getUid())
-                .withController(true)
-                .withBlockOwnerDeletion(false)
-                .endOwnerReference()
-                .endMetadata()
+                .withMetadata(AddedMetadata.of(cluster)
+                        .addTo(new ObjectMetaBuilder()
+                                .withName(name(backup))
+                                .withNamespace(backup.getMetadata().getNamespace())
+                                .withLabels(labels)
+                                .addNewOwnerReference()
+                                .withApiVersion(backup.getApiVersion())
+                                .withKind(backup.getKind())
+                                .withName(backup.getMetadata().getName())
+                                .withUid(backup.getMetadata().getUid())
+                                .withController(true)
+                                .withBlockOwnerDeletion(false)
+                                .endOwnerReference()
+                                .build()))
                 .withNewSpec()
                 .withBackoffLimit(RETRIES)
                 .withActiveDeadlineSeconds(order.limit().toSeconds())
                 .withTtlSecondsAfterFinished(KEPT_SECONDS)
                 .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(labels)
-                .endMetadata()
+                .withMetadata(MeshMembership.podMetadata(labels, cluster))
                 .withNewSpecLike(tool.pod(
                         verify(tool.redis(), order.sources().size(), NodeMemoryLimit.recentPeak(cluster)),
                         store(tool, cluster, order)))

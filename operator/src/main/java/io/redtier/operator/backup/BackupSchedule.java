@@ -15,6 +15,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.schedule.CronSchedule;
 import io.redtier.operator.status.ServerRefusal;
@@ -137,12 +138,13 @@ public final class BackupSchedule {
         }
         RedisBackup backup = new RedisBackup();
         // No owner: backups outlive their RedisCluster.
-        backup.setMetadata(new ObjectMetaBuilder()
-                .withName(name)
-                .withNamespace(cluster.getMetadata().getNamespace())
-                .addToLabels(Schedules.LABEL, cluster.getMetadata().getName())
-                .addToLabels("app.kubernetes.io/managed-by", Labels.MANAGER)
-                .build());
+        backup.setMetadata(AddedMetadata.ofKept(cluster)
+                .addTo(new ObjectMetaBuilder()
+                        .withName(name)
+                        .withNamespace(cluster.getMetadata().getNamespace())
+                        .addToLabels(Schedules.LABEL, cluster.getMetadata().getName())
+                        .addToLabels("app.kubernetes.io/managed-by", Labels.MANAGER)
+                        .build()));
         RedisBackupSpec wanted = new RedisBackupSpec();
         BackedUpCluster ref = new BackedUpCluster();
         ref.setName(cluster.getMetadata().getName());

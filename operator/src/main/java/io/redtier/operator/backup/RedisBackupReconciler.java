@@ -289,7 +289,10 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
             status.setCompletedAt(now.truncatedTo(ChronoUnit.SECONDS).toString());
         }
         status.setConditions(Conditions.merge(
-                status.getConditions(), List.of(condition), backup.getMetadata().getGeneration(), now));
+                status.getConditions(),
+                BackupProgress.conditions(phase, condition),
+                backup.getMetadata().getGeneration(),
+                now));
         return status;
     }
 

@@ -10,6 +10,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.webhook.InjectionSettings;
@@ -60,9 +61,7 @@ public final class RestoreServer {
                 .withMatchLabels(selector(cluster))
                 .endSelector()
                 .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(labels(cluster))
-                .endMetadata()
+                .withMetadata(MeshMembership.podMetadata(labels(cluster), cluster))
                 .withSpec(tool.pod(tool.container(INSPECTION, configuration), tool.container(CONTAINER, configuration)))
                 .endTemplate()
                 .endSpec()

@@ -47,6 +47,7 @@ final class ExternalStatus {
         }
         status.setConditions(Conditions.merge(
                 before.getConditions(), conditions, external.getMetadata().getGeneration(), now));
+        status.setObservedGeneration(external.getMetadata().getGeneration());
         status.setDetails(Brief.details(conditions));
         return status;
     }

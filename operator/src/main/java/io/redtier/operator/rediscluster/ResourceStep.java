@@ -8,6 +8,7 @@ import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.metadata.LiveMetadata;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
@@ -62,6 +63,9 @@ public final class ResourceStep {
         Optional<BlockingError> error = observed.error().or(() -> applySpec(cluster, observed, window, context));
         // Also while the spec can't be applied: another one may take the lead meanwhile.
         notes.update(cluster, observed.pods(), observed.nodes().primaries(), context);
+        if (error.isEmpty()) {
+            LiveMetadata.update(cluster, context);
+        }
         return error;
     }
 

@@ -70,6 +70,8 @@ public record PolicySummary(
                 status.getInstances() == null ? null : status.getInstances().getSummary(),
                 entries(status),
                 Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
+                        // These two only repeat another condition.
+                        .filter(condition -> !List.of("Reconciling", "Stalled").contains(condition.getType()))
                         .map(condition -> state(status, condition))
                         .toList());
     }

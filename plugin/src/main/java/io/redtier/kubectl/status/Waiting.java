@@ -34,7 +34,8 @@ public record Waiting(String on, String reason, String message, List<Approval> a
             Set.of("Degraded", "DoubtfulValues", "SlowScript", "ClientsCountAsOne", "PathsNeverMatch", MAINTENANCE);
 
     /** What others say better, or the user has chosen. */
-    private static final Set<String> SILENT_TYPES = Set.of("Progressing", "TopologyHealthy", "BindingRestricted");
+    private static final Set<String> SILENT_TYPES =
+            Set.of("Progressing", "TopologyHealthy", "BindingRestricted", "InServiceMesh");
 
     private static final Set<String> SILENT_REASONS = Set.of(
             "Disabled",

@@ -82,6 +82,7 @@ public final class PolicyStatuses {
             UncachedValues.condition(policy, decisions.keySet()).ifPresent(conditions::add);
         }
         conditions.addAll(PolicyWarnings.of(policy, since.keySet()));
+        PolicyProgress.condition(conditions.get(0), conditions.get(1)).ifPresent(conditions::add);
         status.setConditions(
                 Conditions.merge(before == null ? null : before.getConditions(), conditions, policy.generation(), now));
         status.setDetails(Brief.details(conditions));

@@ -24,6 +24,7 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.OperatorConfig.RedisClusterSettings;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -100,6 +101,9 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
             int pods,
             boolean tls,
             Optional<String> password) {
+        PodTemplateSpec template = PodTemplateMerge.mergeCommon(
+                podTemplate(cluster, image, pullSecrets, tls, password), cluster, Labels.EXPORTER);
+        template.setMetadata(AddedMetadata.of(cluster).addTo(template.getMetadata()));
         return new StatefulSetBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.exporter(cluster), Labels.EXPORTER))
                 .withNewSpec()
@@ -109,8 +113,7 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
                 .withNewSelector()
                 .withMatchLabels(Labels.selector(cluster.getMetadata().getName(), Labels.EXPORTER))
                 .endSelector()
-                .withTemplate(PodTemplateMerge.mergeCommon(
-                        podTemplate(cluster, image, pullSecrets, tls, password), cluster, Labels.EXPORTER))
+                .withTemplate(template)
                 .endSpec()
                 .build();
     }

@@ -21,6 +21,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDep
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.resources.DesiredState;
@@ -157,9 +158,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
         labels.put("app.kubernetes.io/name", "redtier");
         labels.put("app.kubernetes.io/component", COMPONENT);
         return new PodTemplateSpecBuilder()
-                .withNewMetadata()
-                .withLabels(labels)
-                .endMetadata()
+                .withMetadata(MeshMembership.podMetadata(labels, cluster))
                 .withNewSpecLike(PodSpecs.pod(cluster))
                 .withImagePullSecrets(settings.imagePullSecrets().orElse(List.of()).stream()
                         .map(LocalObjectReference::new)

@@ -15,7 +15,6 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -38,8 +37,7 @@ public class ExternalService extends OwnedResource<Service> {
         return new ServiceBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.external(cluster), ExternalGateway.COMPONENT))
                 .editMetadata()
-                .withAnnotations(
-                        new HashMap<>(Optional.ofNullable(spec.getAnnotations()).orElse(Map.of())))
+                .addToAnnotations(Optional.ofNullable(spec.getAnnotations()).orElse(Map.of()))
                 .endMetadata()
                 .withNewSpec()
                 .withType(spec.getType().name())

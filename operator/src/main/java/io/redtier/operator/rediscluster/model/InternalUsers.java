@@ -63,6 +63,7 @@ public final class InternalUsers {
                     "+cluster|info",
                     "+latency|latest",
                     "+latency|histogram",
+                    "+command|info",
                     "+slowlog|len",
                     "+slowlog|get")));
 

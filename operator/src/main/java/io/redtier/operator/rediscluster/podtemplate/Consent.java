@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.UseConsent;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import java.util.HashMap;
@@ -56,18 +57,26 @@ public final class Consent {
                 && !UseConsent.isGiven(service);
         return !taken
                 ? Optional.empty()
-                : Optional.of("the labels in spec.podTemplate.metadata would route traffic for the Service "
+                : Optional.of("the labels in " + source(selector, cluster) + " would route traffic for the Service "
                         + service.getMetadata().getName() + " to Redis, because the Service selects " + selector
                         + "; use other labels or, if this is intended: "
                         + command("Service", service.getMetadata().getName(), cluster));
     }
 
+    private static String source(Map<String, String> selector, RedisCluster cluster) {
+        return selector.keySet().stream().anyMatch(AddedMetadata.of(cluster).labels()::containsKey)
+                ? "spec.commonMetadata"
+                : "spec.podTemplate.metadata";
+    }
+
     /** The labels that {@code cluster} gives to its pods. */
     public static Map<String, String> labels(RedisCluster cluster) {
-        return Optional.ofNullable(cluster.getSpec().getPodTemplate())
+        Map<String, String> labels = new HashMap<>(AddedMetadata.of(cluster).labels());
+        Optional.ofNullable(cluster.getSpec().getPodTemplate())
                 .map(template -> template.getMetadata())
                 .map(metadata -> metadata.getLabels())
-                .orElse(Map.of());
+                .ifPresent(labels::putAll);
+        return labels;
     }
 
     /** Secrets that Redtier makes for the users of this very RedisCluster; at first they are not there yet. */

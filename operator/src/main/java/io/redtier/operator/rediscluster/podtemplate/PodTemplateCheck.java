@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.podtemplate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.rediscluster.PodTemplate;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
@@ -37,15 +38,15 @@ public final class PodTemplateCheck {
 
     /** What a person has to correct before the spec can be applied. */
     public Optional<BlockingError> error(RedisCluster cluster, KubernetesClient client) {
-        if (cluster.getSpec().getPodTemplate() == null || isFresh(passed.get(uid(cluster)), cluster)) {
+        PodTemplate given = cluster.getSpec().getPodTemplate();
+        if ((given == null && Consent.labels(cluster).isEmpty()) || isFresh(passed.get(uid(cluster)), cluster)) {
             return Optional.empty();
         }
-        List<String> objections =
-                new ArrayList<>(PodTemplateRules.faults(cluster.getSpec().getPodTemplate()).stream()
-                        .map(Fault::toString)
-                        .toList());
+        PodTemplate template = given == null ? new PodTemplate() : given;
+        List<String> objections = new ArrayList<>(
+                PodTemplateRules.faults(template).stream().map(Fault::toString).toList());
         if (objections.isEmpty()) {
-            Reference.in(cluster.getSpec().getPodTemplate())
+            Reference.in(template)
                     .forEach(reference -> objection(reference, cluster, client).ifPresent(objections::add));
             if (!Consent.labels(cluster).isEmpty()) {
                 client.services().inNamespace(cluster.getMetadata().getNamespace()).list().getItems().stream()

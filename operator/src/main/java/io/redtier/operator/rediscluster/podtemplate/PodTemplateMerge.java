@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.PodTemplate;
 import io.redtier.crds.rediscluster.PodUser;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,21 +31,21 @@ public final class PodTemplateMerge {
     private PodTemplateMerge() {}
 
     /**
-     * {@code own} with what the spec adds; {@code own} itself if that is nothing.
+     * {@code own} with what the spec adds, including the settings for service meshes.
      *
      * @param own what the operator makes for its pods
      * @param component {@link Labels#REDIS} or {@link Labels#SENTINEL}, which is also the name of its container
      */
     public static PodTemplateSpec merge(PodTemplateSpec own, RedisCluster cluster, String component) {
         PodTemplate given = cluster.getSpec().getPodTemplate();
-        return given == null ? own : merge(own, given, component);
+        return MeshMembership.addTo(given == null ? own : merge(own, given, component), cluster);
     }
 
     /** The same for pods without Redis: their user, labels and annotations, and how their images are pulled. */
     public static PodTemplateSpec mergeCommon(PodTemplateSpec own, RedisCluster cluster, String component) {
         PodTemplate given = cluster.getSpec().getPodTemplate();
         if (given == null) {
-            return own;
+            return MeshMembership.addTo(own, cluster);
         }
         PodTemplate common = new PodTemplate();
         common.setUserId(given.getUserId());
@@ -52,7 +53,7 @@ public final class PodTemplateMerge {
         Map<String, Object> spec = new HashMap<>(orEmpty(given.getSpec()));
         spec.keySet().retainAll(Set.of("imagePullSecrets"));
         common.setSpec(spec);
-        return merge(own, common, component);
+        return MeshMembership.addTo(merge(own, common, component), cluster);
     }
 
     private static PodTemplateSpec merge(PodTemplateSpec own, PodTemplate given, String component) {

@@ -19,6 +19,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.podtemplate.AddedPorts;
@@ -52,13 +53,25 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
         Optional<String> own = config.lease()
                 .namespace()
                 .or(() -> Optional.ofNullable(context.getClient().getNamespace()));
-        return desired(cluster, own);
+        return desired(cluster, own, config.rediscluster().operatorNetworks().orElse(List.of()));
     }
 
     /** @param operatorNamespace where the operator runs; empty outside of the Kubernetes cluster */
     public static NetworkPolicy desired(RedisCluster cluster, Optional<String> operatorNamespace) {
+        return desired(cluster, operatorNamespace, List.of());
+    }
+
+    /** @param operatorNetworks CIDRs from which an operator on the host network connects */
+    static NetworkPolicy desired(
+            RedisCluster cluster, Optional<String> operatorNamespace, List<String> operatorNetworks) {
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
-        rules.add(rule(clients(cluster, operatorNamespace), clientPorts(cluster)));
+        List<NetworkPolicyPort> ports = new ArrayList<>(clientPorts(cluster));
+        MeshMembership.tunnelPort(cluster).ifPresent(tunnel -> ports.add(port("TCP", tunnel)));
+        rules.add(rule(clients(cluster, operatorNamespace), ports));
+        if (!operatorNetworks.isEmpty()) {
+            rules.add(rule(
+                    operatorNetworks.stream().map(ClientNetworkPolicy::network).toList(), clientPorts(cluster)));
+        }
         if (ClusterSpec.isSharded(cluster)) {
             // Who reaches the bus can join the nodes and claim slots: Redis asks for no password there.
             NetworkPolicyPeer nodes = new NetworkPolicyPeerBuilder()
@@ -116,6 +129,14 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
         return new NetworkPolicyIngressRuleBuilder()
                 .withFrom(from)
                 .withPorts(ports)
+                .build();
+    }
+
+    private static NetworkPolicyPeer network(String cidr) {
+        return new NetworkPolicyPeerBuilder()
+                .withNewIpBlock()
+                .withCidr(cidr)
+                .endIpBlock()
                 .build();
     }
 

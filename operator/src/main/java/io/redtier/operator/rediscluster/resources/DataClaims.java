@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -7,6 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.PersistenceSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import java.util.List;
@@ -26,10 +28,11 @@ final class DataClaims {
         return List.of(new PersistentVolumeClaimBuilder()
                 .withApiVersion("v1")
                 .withKind("PersistentVolumeClaim")
-                .withNewMetadata()
-                .withName(ClusterNames.DATA_VOLUME)
-                .withLabels(Labels.ofKept(cluster.getMetadata().getName(), Labels.REDIS))
-                .endMetadata()
+                .withMetadata(AddedMetadata.ofKept(cluster)
+                        .addTo(new ObjectMetaBuilder()
+                                .withName(ClusterNames.DATA_VOLUME)
+                                .withLabels(Labels.ofKept(cluster.getMetadata().getName(), Labels.REDIS))
+                                .build()))
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
                 .withStorageClassName(persistence.getStorageClassName())
@@ -52,6 +55,7 @@ final class DataClaims {
                 .findFirst()
                 .ifPresent(before -> desired.getSpec().getVolumeClaimTemplates().forEach(claim -> {
                     claim.getMetadata().setLabels(before.getMetadata().getLabels());
+                    claim.getMetadata().setAnnotations(before.getMetadata().getAnnotations());
                     claim.getSpec().setStorageClassName(before.getSpec().getStorageClassName());
                     claim.getSpec()
                             .getResources()

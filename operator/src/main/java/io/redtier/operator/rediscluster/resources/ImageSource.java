@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.metadata.DeferredMetadata;
 import io.redtier.operator.rediscluster.rollout.DeferredSettings;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import java.util.List;
@@ -74,7 +75,7 @@ public record ImageSource(String repository, List<String> pullSecrets) {
         return List.of(Map.of(), settings);
     }
 
-    /** What is to be {@link #put} into new pod templates of a RedisCluster. */
+    /** What is to be {@link #put} into new pod templates of a RedisCluster, including its common metadata. */
     Map<String, String> settings(RedisCluster cluster) {
         Map<String, String> settings = new TreeMap<>();
         if (cluster.getSpec().getImage() == null && !defaultRegistry().isEmpty()) {
@@ -83,6 +84,7 @@ public record ImageSource(String repository, List<String> pullSecrets) {
         if (!pullSecrets.isEmpty()) {
             settings.put(PULL_SECRETS, String.join(",", pullSecrets));
         }
+        settings.putAll(DeferredMetadata.settings(cluster));
         return settings;
     }
 
@@ -93,14 +95,19 @@ public record ImageSource(String repository, List<String> pullSecrets) {
     boolean isKept(StatefulSet wanted, StatefulSet actual, RedisCluster cluster) {
         PodSpec latest = podSpec(put(wanted, settings(cluster)));
         return TemplateRollback.hasWorked(actual)
-                || (image(latest).equals(image(podSpec(actual)))
+                || (DeferredMetadata.isIn(actual, cluster)
+                        && image(latest).equals(image(podSpec(actual)))
                         && latest.getImagePullSecrets().equals(podSpec(actual).getImagePullSecrets()));
     }
 
     /**
-     * Writes the settings of images into a pod template, beside the Secrets that the spec names; others are left out.
+     * Writes the settings of images and the common metadata into a pod template. Other settings are ignored.
      */
     static StatefulSet put(StatefulSet set, Map<String, String> settings) {
+        return DeferredMetadata.put(putImages(set, settings), settings);
+    }
+
+    private static StatefulSet putImages(StatefulSet set, Map<String, String> settings) {
         String registry = settings.getOrDefault(REGISTRY, "");
         List<LocalObjectReference> secrets = Stream.concat(
                         podSpec(set).getImagePullSecrets().stream(),

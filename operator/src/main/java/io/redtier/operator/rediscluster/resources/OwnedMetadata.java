@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 
 /** Name, namespace and labels of an object of a RedisCluster. Pure. */
 public final class OwnedMetadata {
@@ -13,11 +14,12 @@ public final class OwnedMetadata {
     private OwnedMetadata() {}
 
     public static ObjectMeta of(RedisCluster cluster, String name, String component) {
-        return new ObjectMetaBuilder()
-                .withName(name)
-                .withNamespace(cluster.getMetadata().getNamespace())
-                .withLabels(Labels.of(cluster.getMetadata().getName(), component))
-                .build();
+        return AddedMetadata.of(cluster)
+                .addTo(new ObjectMetaBuilder()
+                        .withName(name)
+                        .withNamespace(cluster.getMetadata().getNamespace())
+                        .withLabels(Labels.of(cluster.getMetadata().getName(), component))
+                        .build());
     }
 
     /** For objects that no workflow applies, which else adds it. */

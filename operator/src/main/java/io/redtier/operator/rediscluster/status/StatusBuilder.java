@@ -67,6 +67,7 @@ final class StatusBuilder {
                 ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
         values.addAll(doubts);
         DoubtfulValues.condition(values).ifPresent(conditions::add);
+        ClusterProgress.condition(conditions).ifPresent(conditions::add);
         status.setConditions(Conditions.merge(before.getConditions(), conditions, generation, now));
         status.setDetails(Brief.details(conditions));
         Optional<NodeView> primary = found.primary();

@@ -21,6 +21,7 @@ import io.redtier.operator.backup.RestoreReconciler.Restored;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -230,6 +231,7 @@ public class StatusReport {
                 conditions.add(BindingRights.condition(cluster, boundUser));
             }
             conditions.add(PasswordConsent.condition(cluster, byName));
+            MeshMembership.condition(cluster).ifPresent(conditions::add);
             conditions.add(NetworkIsolation.condition(cluster, IsolatesNetwork.isThere(cluster, context)));
             return new StatusContext(
                     conditions,

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.tls;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.rediscluster.CertManagerSpec;
@@ -9,6 +10,7 @@ import io.redtier.crds.rediscluster.CertificateKeyType;
 import io.redtier.crds.rediscluster.IssuerRef;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -69,20 +71,21 @@ final class CertificateRequest {
         if (wanted.getCommonName() != null) {
             spec.put("commonName", wanted.getCommonName());
         }
+        AddedMetadata common = AddedMetadata.of(cluster);
         return new GenericKubernetesResourceBuilder()
                 .withApiVersion("cert-manager.io/v1")
                 .withKind("Certificate")
-                .withNewMetadata()
-                .withName(name(cluster))
-                .withNamespace(cluster.getMetadata().getNamespace())
-                .withLabels(Labels.of(cluster.getMetadata().getName(), Labels.REDIS))
-                .withOwnerReferences(new OwnerReferenceBuilder()
-                        .withApiVersion(cluster.getApiVersion())
-                        .withKind(cluster.getKind())
-                        .withName(cluster.getMetadata().getName())
-                        .withUid(cluster.getMetadata().getUid())
-                        .build())
-                .endMetadata()
+                .withMetadata(common.addTo(new ObjectMetaBuilder()
+                        .withName(name(cluster))
+                        .withNamespace(cluster.getMetadata().getNamespace())
+                        .withLabels(Labels.of(cluster.getMetadata().getName(), Labels.REDIS))
+                        .withOwnerReferences(new OwnerReferenceBuilder()
+                                .withApiVersion(cluster.getApiVersion())
+                                .withKind(cluster.getKind())
+                                .withName(cluster.getMetadata().getName())
+                                .withUid(cluster.getMetadata().getUid())
+                                .build())
+                        .build()))
                 .addToAdditionalProperties("spec", spec)
                 .build();
     }

@@ -80,7 +80,7 @@ class ExporterStatefulSetTest {
         cluster.getSpec().setMonitoring(monitoring);
 
         assertThat(template(false, Optional.empty()).getMetadata().getAnnotations())
-                .isNullOrEmpty();
+                .containsOnlyKeys("linkerd.io/inject");
     }
 
     @Test

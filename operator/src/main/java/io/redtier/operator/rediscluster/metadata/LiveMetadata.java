@@ -1,0 +1,104 @@
+package io.redtier.operator.rediscluster.metadata;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Updates labels and annotations in place on the objects that are not applied again when the spec changes: Redis and
+ * sentinel pods, PersistentVolumeClaims, the generated password and the Secrets of workloads' users. Stateless.
+ */
+public final class LiveMetadata {
+
+    private static final Logger LOG = Logger.getLogger(LiveMetadata.class);
+
+    /** Without it, the Cluster Autoscaler never removes the Kubernetes node of a pod that has an {@code emptyDir}. */
+    private static final String EVICTABLE = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+
+    private static final AddedMetadata NOTHING = new AddedMetadata(Map.of(), Map.of());
+
+    private LiveMetadata() {}
+
+    /** Patches the objects that differ. A failed patch is repeated by the next reconciliation. */
+    public static void update(RedisCluster cluster, Context<RedisCluster> context) {
+        for (Class<? extends HasMetadata> type : List.of(Pod.class, PersistentVolumeClaim.class, Secret.class)) {
+            context.getSecondaryResourcesAsStream(type).forEach(object -> update(cluster, object, context));
+        }
+    }
+
+    private static void update(RedisCluster cluster, HasMetadata object, Context<RedisCluster> context) {
+        Map<String, Map<String, String>> patch = patch(cluster, object);
+        if (patch.isEmpty()) {
+            return;
+        }
+        try {
+            context.getClient()
+                    .resources(object.getClass())
+                    .inNamespace(object.getMetadata().getNamespace())
+                    .withName(object.getMetadata().getName())
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), json(patch));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                LOG.warnf(
+                        "Cannot update the labels and annotations of %s %s: %s",
+                        object.getKind(), object.getMetadata().getName(), e.getMessage());
+            }
+        }
+    }
+
+    /** Keeps null values, which the Kubernetes client's serializer would leave out. */
+    private static String json(Map<String, Map<String, String>> patch) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        ObjectNode metadata = root.putObject("metadata");
+        patch.forEach((field, changes) -> changes.forEach(metadata.putObject(field)::put));
+        return root.toString();
+    }
+
+    /** Returns the {@code metadata} of a JSON merge patch for {@code object}; empty if it needs none. Pure. */
+    static Map<String, Map<String, String>> patch(RedisCluster cluster, HasMetadata object) {
+        ObjectMeta metadata = object.getMetadata();
+        if (metadata.getDeletionTimestamp() != null) {
+            return Map.of();
+        }
+        if (object instanceof PersistentVolumeClaim) {
+            return AddedMetadata.ofKept(cluster).patch(metadata, NOTHING);
+        }
+        if (object instanceof Secret) {
+            boolean appliedElsewhere = metadata.getName().equals(ClusterNames.authSecret(cluster))
+                    || metadata.getAnnotations().containsKey("redtier.io/user-of");
+            return appliedElsewhere ? AddedMetadata.of(cluster).patch(metadata, NOTHING) : Map.of();
+        }
+        String component = metadata.getLabels().get(Labels.COMPONENT);
+        return Labels.REDIS.equals(component) || Labels.SENTINEL.equals(component)
+                ? ofPod(cluster, component).patch(metadata, AddedMetadata.ofPodTemplate(cluster))
+                : Map.of();
+    }
+
+    /** A Redis pod is evictable only if its data is on a persistent volume and a replica can take over. */
+    private static AddedMetadata ofPod(RedisCluster cluster, String component) {
+        AddedMetadata common = AddedMetadata.of(cluster);
+        Map<String, String> annotations = new TreeMap<>(common.annotations());
+        if (component.equals(Labels.SENTINEL)
+                || (ClusterSpec.isPersistent(cluster) && cluster.getSpec().getReplicas() > 0)) {
+            annotations.put(EVICTABLE, "run");
+        }
+        return new AddedMetadata(common.labels(), annotations);
+    }
+}
