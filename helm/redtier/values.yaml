@@ -81,10 +81,20 @@ injection:
   # Log format of the sidecars: Text, or Json for one JSON object per line, like the operator's log.
   logFormat: Text
 
+# Runs the operator pods on the host network, for clusters whose API server cannot reach the webhook at a pod address,
+# such as EKS with an overlay network plugin; see docs/platforms.md.
+hostNetwork:
+  enabled: false
+  # Port for probes and metrics. This port and injection.port must be free on the Kubernetes nodes.
+  httpPort: 8080
+  # Networks from which the Kubernetes nodes connect to pods, such as [10.0.0.0/16]. Required if enabled. The
+  # NetworkPolicies of RedisClusters allow these networks, because the operator no longer has a pod address.
+  nodeCidrs: []
+
 # Image repository for RedisClusters that set spec.version. They run the image <redisImageRepository>:<version>.
 redisImageRepository: docker.io/library/redis
 # Default redis_exporter image for RedisClusters whose spec.exporter sets no image.
-exporterImage: docker.io/oliver006/redis_exporter:v1.86.0
+exporterImage: docker.io/oliver006/redis_exporter:v1.89.0
 # Image pull Secrets for the Redis and exporter images, such as [{name: registry}]. They must exist in every namespace
 # with RedisClusters. Changing this value does not restart running Redis pods.
 redisImagePullSecrets: []
@@ -111,7 +121,9 @@ alarms:
     memoryPercent: 90
     hitRatePercent: 80
     # The following thresholds apply to each Redis node.
+    # RedisClientsHigh fires above this number of connections, or above this percentage of maxclients.
     clients: 10000
+    clientsPercent: 80
     slowCommandsPerMinute: 10
     evictionsPerSecond: 1
     forkSeconds: 0.5

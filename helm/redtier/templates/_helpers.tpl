@@ -22,6 +22,12 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{/* The port of the webhook. Upgrades with --reuse-values bring the values of an earlier chart, which lack what is new. */}}
 {{- define "redtier.webhookPort" -}}{{ .Values.injection.port | default 8443 }}{{- end }}
 
+{{/* The port of probes and metrics. */}}
+{{- define "redtier.httpPort" -}}
+{{- $host := .Values.hostNetwork | default dict }}
+{{- ternary ($host.httpPort | default 8080) 8080 ($host.enabled | default false) }}
+{{- end }}
+
 {{/* Of the operator's container and that of `helm test`. The value is absent when the user sets it to null, and in the values of 0.1.0.
      Other values that 0.1.0 lacks tell the two cases apart; the same upgrade may set some of them. */}}
 {{- define "redtier.containerSecurityContext" -}}
@@ -64,7 +70,19 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 - name: REDTIER_REDISCLUSTER_IMAGE_REPOSITORY
   value: {{ .Values.redisImageRepository | quote }}
 - name: REDTIER_REDISCLUSTER_EXPORTER_IMAGE
-  value: {{ .Values.exporterImage | default "docker.io/oliver006/redis_exporter:v1.86.0" | quote }}
+  value: {{ .Values.exporterImage | default "docker.io/oliver006/redis_exporter:v1.89.0" | quote }}
+{{- if (.Values.hostNetwork | default dict).enabled }}
+{{- if not .Values.hostNetwork.nodeCidrs }}
+{{- fail "hostNetwork.nodeCidrs is empty, so the NetworkPolicies of RedisClusters would block the operator; set it to the networks of your Kubernetes nodes, such as [10.0.0.0/16]" }}
+{{- end }}
+{{- if and .Values.injection.enabled (eq (include "redtier.httpPort" .) (include "redtier.webhookPort" .)) }}
+{{- fail "hostNetwork.httpPort and injection.port are the same; use two different ports" }}
+{{- end }}
+- name: QUARKUS_HTTP_PORT
+  value: {{ include "redtier.httpPort" . | quote }}
+- name: REDTIER_REDISCLUSTER_OPERATOR_NETWORKS
+  value: {{ join "," .Values.hostNetwork.nodeCidrs | quote }}
+{{- end }}
 {{- with .Values.redisImagePullSecrets }}
 - name: REDTIER_REDISCLUSTER_IMAGE_PULL_SECRETS
   value: {{ include "redtier.names" . | quote }}

@@ -1,3 +1,4 @@
+{{- $host := .Values.hostNetwork | default dict }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -7,6 +8,10 @@ metadata:
 spec:
   # Only the one that holds the Lease acts; the others wait for it, and answer admission reviews.
   replicas: {{ .Values.replicas }}
+  {{- if $host.enabled }}
+  # A new pod cannot run on a Kubernetes node whose ports an old pod still uses.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
+  {{- end }}
   selector:
     matchLabels: {{- include "redtier.selectorLabels" . | nindent 6 }}
   template:
@@ -18,10 +23,20 @@ spec:
         {{- with .Values.podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-      {{- with .Values.podAnnotations }}
-      annotations: {{- toYaml . | nindent 8 }}
+      {{- $annotations := dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp" }}
+      {{- if .Values.injection.enabled }}
+      {{- /* The API server is not in any service mesh. */}}
+      {{- range list "traffic.sidecar.istio.io/excludeInboundPorts" "config.linkerd.io/skip-inbound-ports" }}
+      {{- $_ := set $annotations . (include "redtier.webhookPort" $) }}
       {{- end }}
+      {{- end }}
+      {{- range $key, $value := .Values.podAnnotations }}{{ $_ := set $annotations $key $value }}{{ end }}
+      annotations: {{- toYaml $annotations | nindent 8 }}
     spec:
+      {{- if $host.enabled }}
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- end }}
       serviceAccountName: {{ .Values.serviceAccount.name | quote }}
       terminationGracePeriodSeconds: 20
       {{- with .Values.imagePullSecrets }}
@@ -55,7 +70,7 @@ spec:
             {{- toYaml . | nindent 12 }}
             {{- end }}
           ports:
-            - {name: http, containerPort: 8080}
+            - {name: http, containerPort: {{ include "redtier.httpPort" . }}}
             {{- if .Values.injection.enabled }}
             - {name: webhook, containerPort: {{ include "redtier.webhookPort" . }}}
             {{- end }}

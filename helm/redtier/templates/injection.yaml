@@ -34,9 +34,8 @@ kind: MutatingWebhookConfiguration
 metadata:
   name: {{ $name }}
   labels: {{- include "redtier.labels" . | nindent 4 }}
-  {{- with $given.webhookAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- /* Without this annotation AKS rewrites the namespaceSelectors, and the next server-side apply conflicts. */}}
+  annotations: {{- merge (dict) (default dict $given.webhookAnnotations) (dict "admissions.enforcer/disabled" "true") | toYaml | nindent 4 }}
 webhooks:
   {{- $unhindered := list "kube-system" .Release.Namespace | uniq | toJson }}
   {{- range list
