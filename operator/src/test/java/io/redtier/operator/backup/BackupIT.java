@@ -211,13 +211,15 @@ class BackupIT {
             await("the volume is full, which is said while it is tried again")
                     .atMost(ClusterUnderTest.PATIENCE)
                     .untilAsserted(() -> assertThat(status(namespace, "large").getConditions())
+                            .filteredOn(condition -> condition.getType().equals("Verified"))
                             .singleElement()
                             .extracting(Condition::getMessage)
                             .asString()
                             .contains("retrying after an error: the backup volume is full; expand it"));
             RedisBackupStatus slow = awaitEnd(namespace, "slow");
             assertThat(slow.getProgress()).isNull();
-            assertThat(slow.getConditions()).singleElement().satisfies(condition -> {
+            assertThat(slow.getConditions()).extracting(Condition::getType).containsExactly("Verified", "Stalled");
+            assertThat(slow.getConditions()).allSatisfy(condition -> {
                 assertThat(condition.getReason()).isEqualTo("TooLate");
                 assertThat(condition.getMessage()).contains("increase spec.backup.window");
             });
