@@ -12,6 +12,7 @@ import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.operator.Labels;
 import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.webhook.InjectionSettings;
@@ -64,9 +65,7 @@ public final class RestoreServer {
                 .withMatchLabels(selector(cluster))
                 .endSelector()
                 .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(labels(cluster))
-                .endMetadata()
+                .withMetadata(MeshMembership.podMetadata(labels(cluster), cluster))
                 .withSpec(tool.pod(
                         tool.container(INSPECTION, configuration, given),
                         tool.container(CONTAINER, configuration, given)))

@@ -23,6 +23,7 @@ import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
+import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.resources.DesiredState;
@@ -167,9 +168,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
         labels.put("app.kubernetes.io/name", "redtier");
         labels.put("app.kubernetes.io/component", COMPONENT);
         return new PodTemplateSpecBuilder()
-                .withNewMetadata()
-                .withLabels(labels)
-                .endMetadata()
+                .withMetadata(MeshMembership.podMetadata(labels, cluster))
                 .withNewSpecLike(PodSpecs.pod(cluster))
                 .withImagePullSecrets(settings.imagePullSecrets().orElse(List.of()).stream()
                         .map(LocalObjectReference::new)

@@ -76,6 +76,7 @@ final class StatusBuilder {
                                 .toList(),
                         now)
                 .ifPresent(conditions::add);
+        ClusterProgress.condition(conditions).ifPresent(conditions::add);
         status.setConditions(Conditions.merge(before.getConditions(), conditions, generation, now));
         status.setDetails(Brief.details(conditions));
         Optional<NodeView> primary = found.primary();
