@@ -2,6 +2,7 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.limit;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -116,11 +117,15 @@ class ClusterModeLimitsIT extends OnRedisCluster {
                 "b", limit("b", Algorithm.TokenBucket, RATE),
                 "c", limit("c", Algorithm.SlidingWindowLog, RATE));
         try (Redtier redtier = redtier(limits)) {
-            redtier.limiter().check(request("alice", "192.0.2.8"));
-            long before = scripts();
-            assertThat(redtier.limiter().check(request("alice", "192.0.2.8")).limits())
-                    .hasSize(3);
-            assertThat(scripts() - before).isEqualTo(1);
+            // The instance's report is a script too, and may fall between the two readings.
+            await().untilAsserted(() -> {
+                long before = scripts();
+                assertThat(redtier.limiter()
+                                .check(request("alice", "192.0.2.8"))
+                                .limits())
+                        .hasSize(3);
+                assertThat(scripts() - before).isEqualTo(1);
+            });
         }
     }
 
