@@ -47,14 +47,14 @@ public record RateLimitProblem(
                         "limit-unknown",
                         "Requests cannot be counted",
                         decision.status(),
-                        "requests cannot be counted at the moment, and the limit is to refuse them then" + next,
+                        "requests are rejected while the rate limiter cannot count them" + next,
                         "",
                         wait));
     }
 
     private static String quota(LimitEntry.Rate rate) {
         return rate.limit() + " requests per " + Durations.format(rate.window())
-                + (rate.burst() == null ? "" : ", " + rate.burst() + " at once")
-                + (rate.queueSize() == null ? "" : ", " + rate.queueSize() + " waiting");
+                + (rate.burst() == null ? "" : ", with bursts of " + rate.burst())
+                + (rate.queueSize() == null ? "" : ", with a queue of " + rate.queueSize());
     }
 }

@@ -70,19 +70,17 @@ public record KeyOwner(String what, String subject, String policy, String redisC
             String changes = KeySchema.writeBehindKey(prefix, name, 0);
             if (key.equals(KeySchema.generationKey(prefix, name))
                     || key.equals(KeySchema.generationCopyKey(prefix, name))) {
-                return owner("since when values of cache " + name + " count", null, cache.policy(), cache.cluster());
+                return owner("purge marker of cache " + name, null, cache.policy(), cache.cluster());
             }
             if (key.equals(KeySchema.warmUpKey(prefix, name))) {
-                return owner("who fills cache " + name + " at the start", null, cache.policy(), cache.cluster());
+                return owner("warm-up marker of cache " + name, null, cache.policy(), cache.cluster());
             }
             if (key.startsWith(changes.substring(0, changes.lastIndexOf('/') + 1))) {
-                return owner("changes of cache " + name + " to be written", null, cache.policy(), cache.cluster());
+                return owner("pending write-behind changes of cache " + name, null, cache.policy(), cache.cluster());
             }
             return within(KeySchema.cacheKey(prefix, name, ""))
                     .flatMap(rest -> owner(
-                            rest.end().equals(":lease")
-                                    ? "who loads a value of cache " + name
-                                    : "value of cache " + name,
+                            rest.end().equals(":lease") ? "loader lease of cache " + name : "value of cache " + name,
                             rest.subject(),
                             cache.policy(),
                             cache.cluster()));

@@ -54,7 +54,7 @@ public record RequestRules(String workload, List<Limit> limits, Cache cache) {
     private static Limit limit(LimitPreview preview) {
         LimitEntry policy = preview.policy();
         String rate = policy.rate().allowsNothing()
-                ? "nothing passes"
+                ? "rejects all requests"
                 : policy.rate().limit() + " per "
                         + Durations.format(policy.rate().window()) + ", " + policy.algorithm();
         return new Limit(
@@ -72,14 +72,14 @@ public record RequestRules(String workload, List<Limit> limits, Cache cache) {
     private static String effect(CachePreview preview) {
         CacheEntry policy = preview.policy();
         return switch (preview.effect()) {
-            case FORGETS -> "forgets the responses of this path once the app has answered";
+            case FORGETS -> "invalidates the cached responses of this path after the app responds";
             case NOTHING ->
-                "leaves it to the app: it answers plain "
-                        + String.join(" and ", policy.http().methods()) + " only";
+                "forwards the request to the app; the cache serves only plain "
+                        + String.join(" and ", policy.http().methods()) + " requests";
             case ANSWERS ->
                 policy.suspended()
-                        ? "suspended, so the app answers"
-                        : "answers for " + Durations.format(policy.ttl()) + whom(preview);
+                        ? "suspended, so the request goes to the app"
+                        : "caches the response for " + Durations.format(policy.ttl()) + whom(preview);
         };
     }
 

@@ -17,11 +17,11 @@ class KeyOwnerTest {
                 .isEqualTo(new KeyOwner(
                         "value of cache products", "42", "shop/catalog", "shop/shop", "Deployment shop/catalog"));
         assertThat(owner("catalog:products:{a}b}:lease").subject()).isEqualTo("a}b");
-        assertThat(what("catalog:products:{42}:lease")).isEqualTo("who loads a value of cache products");
+        assertThat(what("catalog:products:{42}:lease")).isEqualTo("loader lease of cache products");
         assertThat(what(KeySchema.lockKey("catalog:", "payment", "o-1"))).isEqualTo("lock payment");
         assertThat(what("catalog:queue:{mail}:job:7")).isEqualTo("queue mail");
-        assertThat(what("catalog:behind:{views/3}:changes")).isEqualTo("changes of cache views to be written");
-        assertThat(what("catalog:products:generation")).isEqualTo("since when values of cache products count");
+        assertThat(what("catalog:behind:{views/3}:changes")).isEqualTo("pending write-behind changes of cache views");
+        assertThat(what("catalog:products:generation")).isEqualTo("purge marker of cache products");
         assertThat(owner("rl:shop:catalog-limits:per-user:{ann}:T60000-1f"))
                 .extracting(KeyOwner::what, KeyOwner::subject, KeyOwner::policy)
                 .containsExactly("counter of limit per-user", "ann", "shop/catalog-limits");

@@ -29,13 +29,15 @@ class RequestRulesTest {
 
     @Test
     void theCacheAnswersForgetsOrLeavesItToTheApp() {
-        assertThat(effect(HttpMethod.GET, "/api/products/7")).isEqualTo("answers for 5m unless the app forbids it");
-        assertThat(effect(HttpMethod.PUT, "/api/products/7")).startsWith("forgets the responses of this path");
-        assertThat(effect(HttpMethod.GET, "/api/products/7;v=1")).startsWith("leaves it to the app");
+        assertThat(effect(HttpMethod.GET, "/api/products/7"))
+                .isEqualTo("caches the response for 5m unless the app forbids it");
+        assertThat(effect(HttpMethod.PUT, "/api/products/7"))
+                .startsWith("invalidates the cached responses of this path");
+        assertThat(effect(HttpMethod.GET, "/api/products/7;v=1")).startsWith("forwards the request to the app");
         headers.add("Cookie", "session=1");
         assertThat(effect(HttpMethod.GET, "/api/products/7")).endsWith("because of the header cookie");
         headers.add("Range", "bytes=0-1");
-        assertThat(effect(HttpMethod.GET, "/api/products/7")).startsWith("leaves it to the app");
+        assertThat(effect(HttpMethod.GET, "/api/products/7")).startsWith("forwards the request to the app");
     }
 
     @Test

@@ -100,8 +100,8 @@ public record ActivePolicy(PolicyDocument document, Map<String, RedisConnection>
         }
         if (places.get(chosen).size() > 1) {
             throw new IllegalStateException(
-                    "CachePolicy " + chosen + " uses several Redis clusters, so the cluster for other data is"
-                            + " ambiguous; use a separate policy for each Redis cluster");
+                    "CachePolicy " + chosen + " uses several Redis clusters, so redis() cannot choose"
+                            + " one; use a separate policy for each Redis cluster");
         }
         return places.get(chosen).iterator().next();
     }

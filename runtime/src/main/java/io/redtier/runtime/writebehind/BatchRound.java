@@ -172,7 +172,7 @@ record BatchRound<T>(
     /** What went wrong, or null. */
     private Throwable attempt(List<Group<T>> groups, Turn turn) {
         if (!turn.lease.isHeld()) {
-            return new IllegalStateException("another flusher may have the partition by now");
+            return new IllegalStateException("the lease on the partition was lost; another flusher may own it");
         }
         turn.lease.begin();
         try {

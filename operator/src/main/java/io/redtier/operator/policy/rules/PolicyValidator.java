@@ -92,8 +92,8 @@ final class PolicyValidator {
         if (cluster.evictionPolicy() == null && !cluster.observed()) {
             return Optional.of(Acceptance.rejected(
                     Reason.UNSAFE_EVICTION,
-                    use.field() + ": whether " + use.cluster().described() + " may evict " + what
-                            + " is unknown until it is reachable; see its conditions for the cause"));
+                    use.field() + ": " + use.cluster().described()
+                            + " is unreachable, so it is unknown if it may evict " + what + "; see its conditions"));
         }
         return !cluster.evicts()
                 ? Optional.empty()
@@ -198,10 +198,9 @@ final class PolicyValidator {
         for (ClusterUse use : policy.uses()) {
             ClusterFacts cluster = inputs.clusters().get(use.cluster());
             if (use.purpose() == Purpose.LIMIT && cluster.evicts()) {
-                warnings.add(
-                        use.field() + ": " + use.cluster().described() + " has memory policy "
-                                + cluster.evictionPolicy()
-                                + " and may evict counters when its memory is full; set it to noeviction where a limit must be exact");
+                warnings.add(use.field() + ": " + use.cluster().described() + " has memory policy "
+                        + cluster.evictionPolicy()
+                        + " and may evict counters when its memory is full; for exact limits, use noeviction");
             }
         }
         policy.part().limits().forEach((name, limit) -> {

@@ -78,7 +78,7 @@ final class ShardedEvents {
         if (now.getPhase() == Phase.Ready && before.getPhase() != Phase.Ready) {
             all.add(normal(
                     "Ready",
-                    now.getPrimaries() + " primaries accept writes, each has " + now.getReadyReplicas()
+                    now.getPrimaries() + " primaries accept writes, each with " + now.getReadyReplicas()
                             + " replicas in sync"));
         }
         return all;

@@ -37,8 +37,7 @@ class ExternalRedisRulesTest {
                 Given.catalog().external("shop", STANDALONE, "").with(LOCK).resolve(),
                 "shop/pay",
                 Reason.UNSAFE_EVICTION,
-                "spec.locks.payment: whether ExternalRedis shop/shop may evict a held lock is unknown"
-                        + " until it is reachable; see its conditions for the cause");
+                "spec.locks.payment: ExternalRedis shop/shop is unreachable, so it is unknown if it may evict a held lock; see its conditions");
         assertRejected(
                 Given.catalog()
                         .external("shop", STANDALONE, "evictionPolicy: allkeys-lru")
