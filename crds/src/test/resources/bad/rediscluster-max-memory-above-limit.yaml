@@ -1,4 +1,4 @@
-# spec.memory.maxMemory: Invalid value: maxMemory must be less than resources.limits.memory, or the container is OOM-killed before Redis evicts keys; leave a quarter of the limit for buffers
+# spec.memory.maxMemory: Invalid value: maxMemory must be less than resources.limits.memory, or the container is OOM-killed before Redis evicts keys; leave room for buffers and forks
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

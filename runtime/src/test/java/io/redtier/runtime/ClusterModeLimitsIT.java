@@ -2,7 +2,6 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.limit;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -57,11 +56,18 @@ class ClusterModeLimitsIT extends OnRedisCluster {
                 .mapToLong(node -> {
                     try (Jedis redis = node.connect()) {
                         String stats = redis.info("commandstats");
-                        return stats.lines()
-                                .filter(line -> line.startsWith("cmdstat_eval:") || line.startsWith("cmdstat_evalsha:"))
-                                .mapToLong(line -> Long.parseLong(line.replaceAll(".*:calls=(\\d+),.*", "$1"))
-                                        - Long.parseLong(line.replaceAll(".*failed_calls=(\\d+).*", "$1")))
+                        // An instance's report is a script too, at any moment. Only that script calls HSET, once.
+                        long reports = stats.lines()
+                                .filter(line -> line.startsWith("cmdstat_hset:"))
+                                .mapToLong(line -> Long.parseLong(line.replaceAll(".*:calls=(\\d+),.*", "$1")))
                                 .sum();
+                        return -reports
+                                + stats.lines()
+                                        .filter(line ->
+                                                line.startsWith("cmdstat_eval:") || line.startsWith("cmdstat_evalsha:"))
+                                        .mapToLong(line -> Long.parseLong(line.replaceAll(".*:calls=(\\d+),.*", "$1"))
+                                                - Long.parseLong(line.replaceAll(".*failed_calls=(\\d+).*", "$1")))
+                                        .sum();
                     }
                 })
                 .sum();
@@ -117,15 +123,11 @@ class ClusterModeLimitsIT extends OnRedisCluster {
                 "b", limit("b", Algorithm.TokenBucket, RATE),
                 "c", limit("c", Algorithm.SlidingWindowLog, RATE));
         try (Redtier redtier = redtier(limits)) {
-            // The instance's report is a script too, and may fall between the two readings.
-            await().untilAsserted(() -> {
-                long before = scripts();
-                assertThat(redtier.limiter()
-                                .check(request("alice", "192.0.2.8"))
-                                .limits())
-                        .hasSize(3);
-                assertThat(scripts() - before).isEqualTo(1);
-            });
+            redtier.limiter().check(request("alice", "192.0.2.8"));
+            long before = scripts();
+            assertThat(redtier.limiter().check(request("alice", "192.0.2.8")).limits())
+                    .hasSize(3);
+            assertThat(scripts() - before).isEqualTo(1);
         }
     }
 

@@ -30,7 +30,7 @@ public class ExternalRedisStatus {
     private String evictionPolicy;
 
     @JsonPropertyDescription(
-            "Whether the server writes an append-only file (AOF). Queues and write-behind caches require AOF. "
+            "Whether the server writes an append-only file (AOF). Queues and write-behind caches require AOF or spec.declared.durable. "
                     + "Absent if the server does not report it.")
     private Boolean appendOnly;
 

@@ -13,7 +13,7 @@ import lombok.Data;
 public class RequestMatch {
 
     @JsonPropertyDescription(
-            "Path patterns, for example \"/api/**\". * matches one segment, and ** matches any number of segments. "
+            "Path patterns, for example \"/api/**\". * matches any text within a segment, and ** matches any number of segments. "
                     + "Default: every path.")
     @Size(min = 1, max = 32)
     @ValidationRule(

@@ -25,7 +25,7 @@ public class ExporterSpec {
     @ValidationRule(
             value = "self.matches('^[^[:space:]]*$') && !self.contains('://')",
             message =
-                    "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis_exporter:v1.86.0")
+                    "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis_exporter:v1.89.0")
     private String image;
 
     @JsonPropertyDescription(

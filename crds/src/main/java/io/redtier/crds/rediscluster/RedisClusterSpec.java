@@ -65,7 +65,7 @@ import lombok.Data;
                         + " quantity(string(self.memory.maxMemory)).isLessThan(quantity(string(self.resources.limits['memory'])))",
         message =
                 "maxMemory must be less than resources.limits.memory, or the container is OOM-killed before Redis evicts "
-                        + "keys; leave a quarter of the limit for buffers",
+                        + "keys; leave room for buffers and forks",
         fieldPath = ".memory.maxMemory")
 @ValidationRule(
         value = "!has(self.monitoring) || !has(self.monitoring.podMonitor) || !self.monitoring.podMonitor ||"
@@ -115,8 +115,7 @@ public class RedisClusterSpec {
     @Required
     @ValidationRule(
             value = "self == oldSelf",
-            message =
-                    "persistence.mode is immutable; create a new RedisCluster with the mode you want and migrate the data",
+            message = "mode is immutable; create a new RedisCluster with the mode you want and migrate the data",
             messageExpression =
                     "'mode cannot be changed from ' + oldSelf + ' to ' + self + '; create a new RedisCluster with mode ' + "
                             + "self + ' and migrate the data'")
