@@ -334,8 +334,8 @@ spec:
                           type: array
                         paths:
                           description: 'Path patterns, for example "/api/**". * matches
-                            one segment, and ** matches any number of segments. Default:
-                            every path.'
+                            any text within a segment, and ** matches any number of
+                            segments. Default: every path.'
                           items:
                             maxLength: 256
                             type: string

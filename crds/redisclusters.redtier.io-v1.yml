@@ -907,7 +907,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use the form registry/name:tag, without https:// or
-                        spaces, such as registry.example.com/redis_exporter:v1.86.0
+                        spaces, such as registry.example.com/redis_exporter:v1.89.0
                       rule: self.matches('^[^[:space:]]*$') && !self.contains('://')
                   resources:
                     description: 'CPU and memory requests and limits of each exporter.
@@ -1202,8 +1202,8 @@ spec:
                 - Standalone
                 type: string
                 x-kubernetes-validations:
-                - message: persistence.mode is immutable; create a new RedisCluster
-                    with the mode you want and migrate the data
+                - message: mode is immutable; create a new RedisCluster with the mode
+                    you want and migrate the data
                   messageExpression: '''mode cannot be changed from '' + oldSelf +
                     '' to '' + self + ''; create a new RedisCluster with mode '' +
                     self + '' and migrate the data'''
@@ -2160,8 +2160,8 @@ spec:
                 && has(self.resources.limits) && ''memory'' in self.resources.limits)'
             - fieldPath: .memory.maxMemory
               message: maxMemory must be less than resources.limits.memory, or the
-                container is OOM-killed before Redis evicts keys; leave a quarter
-                of the limit for buffers
+                container is OOM-killed before Redis evicts keys; leave room for buffers
+                and forks
               rule: '!has(self.memory.maxMemory) || !isQuantity(string(self.memory.maxMemory))
                 || !has(self.resources) || !has(self.resources.limits) || !(''memory''
                 in self.resources.limits) || !isQuantity(string(self.resources.limits[''memory'']))

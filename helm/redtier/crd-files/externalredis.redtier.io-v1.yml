@@ -356,8 +356,8 @@ spec:
             properties:
               appendOnly:
                 description: Whether the server writes an append-only file (AOF).
-                  Queues and write-behind caches require AOF. Absent if the server
-                  does not report it.
+                  Queues and write-behind caches require AOF or spec.declared.durable.
+                  Absent if the server does not report it.
                 type: boolean
               conditions:
                 description: 'Conditions: Ready (the server is reachable, runs in
