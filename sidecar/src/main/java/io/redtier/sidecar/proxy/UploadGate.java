@@ -3,7 +3,7 @@ package io.redtier.sidecar.proxy;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http.HttpRequestDecoder;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -32,10 +32,7 @@ final class UploadGate extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes) {
             bytesInThisRead += bytes.readableBytes();
-            if (bytesInThisRead > LARGE
-                    && !counted
-                    && waiting.get() >= limit
-                    && context.pipeline().get(Http2ConnectionHandler.class) == null) {
+            if (bytesInThisRead > LARGE && exceedsLimit(context)) {
                 bytes.release();
                 onShed.run();
                 context.close();
@@ -50,8 +47,9 @@ final class UploadGate extends ChannelDuplexHandler {
     public void channelReadComplete(ChannelHandlerContext context) {
         bytesInThisRead = 0;
         context.fireChannelReadComplete();
-        boolean waits = context.channel().isActive() && !context.channel().config().isAutoRead();
-        if (waits && !counted && waiting.get() >= limit) {
+        boolean waits =
+                context.channel().isActive() && !context.channel().config().isAutoRead();
+        if (waits && exceedsLimit(context)) {
             onShed.run();
             context.close();
         } else {
@@ -71,6 +69,11 @@ final class UploadGate extends ChannelDuplexHandler {
     public void channelInactive(ChannelHandlerContext context) {
         count(false);
         context.fireChannelInactive();
+    }
+
+    /** WebSockets and HTTP/2 connections have no request decoder, and are never closed here. */
+    private boolean exceedsLimit(ChannelHandlerContext context) {
+        return !counted && waiting.get() >= limit && context.pipeline().get(HttpRequestDecoder.class) != null;
     }
 
     private void count(boolean waits) {
