@@ -58,7 +58,7 @@ public record NamespaceLimits(List<LimitRange> ranges, List<ResourceQuota> quota
     }
 
     /** Returns the limit that a container without a limit gets. */
-    Optional<BigDecimal> defaultLimit(String resource) {
+    public Optional<BigDecimal> defaultLimit(String resource) {
         return amounts(CONTAINER, LimitRangeItem::getDefault, resource).findFirst();
     }
 

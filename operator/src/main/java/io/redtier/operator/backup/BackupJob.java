@@ -106,7 +106,7 @@ public final class BackupJob {
                 .withNewTemplate()
                 .withMetadata(MeshMembership.podMetadata(labels, cluster))
                 .withNewSpecLike(tool.pod(
-                        verify(tool.redis(), order.sources().size(), verifyResources(tool, cluster)),
+                        verify(tool.redis(), order.sources().size(), verifyResources(tool, cluster, limits)),
                         store(tool, cluster, order)))
                 .withRestartPolicy("Never")
                 .endSpec()
@@ -169,7 +169,8 @@ public final class BackupJob {
         return Optional.ofNullable(cluster.getSpec().getBackup());
     }
 
-    private static ResourceRequirements verifyResources(BackupContainer tool, RedisCluster cluster) {
+    private static ResourceRequirements verifyResources(
+            BackupContainer tool, RedisCluster cluster, NamespaceLimits limits) {
         Optional<ResourceRequirements> given = spec(cluster).map(BackupSpec::getVerifyResources);
         ResourceRequirements base = given.orElse(tool.redis().getResources());
         return tool.fit(
@@ -177,7 +178,7 @@ public final class BackupJob {
                         .map(bytes -> withRoomFor(bytes, base))
                         .orElse(base),
                 given.orElse(cluster.getSpec().getResources()),
-                DefaultRequests.fallback(cluster));
+                DefaultRequests.fallback(cluster, limits));
     }
 
     private static Container verify(Container redis, int shards, ResourceRequirements resources) {

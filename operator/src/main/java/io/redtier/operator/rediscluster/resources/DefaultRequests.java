@@ -53,10 +53,10 @@ public final class DefaultRequests {
     /** Adds them, and where the images come from, which is not worth a restart either. */
     static StatefulSet add(
             StatefulSet wanted, RedisCluster cluster, ImageSource images, Context<RedisCluster> context) {
+        Optional<StatefulSet> actual = PodTemplates.actual(wanted, context);
         return DeferredSettings.add(
                 wanted,
-                PodTemplates.actual(wanted, context)
-                        .filter(set -> images.isKept(wanted, set, cluster) && !hasNeverStarted(set)),
+                actual.filter(set -> images.isKept(wanted, set, cluster) && !hasNeverStarted(set)),
                 images.former(cluster),
                 () -> {
                     Map<String, String> latest = new TreeMap<>(images.settings(cluster));
@@ -66,7 +66,7 @@ public final class DefaultRequests {
                                     NamespaceLimits.readQuotas(
                                             context.getClient(),
                                             cluster.getMetadata().getNamespace())))
-                            .ifPresent(limits -> latest.putAll(fitted(wanted, cluster, limits)));
+                            .ifPresent(limits -> latest.putAll(fitted(wanted, actual, cluster, limits)));
                     return latest;
                 },
                 (set, settings) -> ImageSource.put(put(set, settings), settings));
@@ -98,13 +98,16 @@ public final class DefaultRequests {
     }
 
     /** Returns the settings for {@link #put}: the default requests, and the limits that the namespace requires. Pure. */
-    static Map<String, String> fitted(StatefulSet wanted, RedisCluster cluster, NamespaceLimits limits) {
+    static Map<String, String> fitted(
+            StatefulSet wanted, Optional<StatefulSet> actual, RedisCluster cluster, NamespaceLimits limits) {
         ResourceRequirements given = cluster.getSpec().getResources();
         PodSpec pod = put(wanted, of(cluster, limits.ranges()))
                 .getSpec()
                 .getTemplate()
                 .getSpec();
-        ResourceRequirements fitted = new ResourceFit(limits.forPod(pod), given, fallback(cluster))
+        boolean proven =
+                actual.filter(DefaultRequests::hasWorkedWithInheritedLimit).isPresent();
+        ResourceRequirements fitted = new ResourceFit(limits.forPod(pod), given, fallback(cluster, limits, proven))
                 .apply(pod.getContainers().get(0).getResources());
         Map<String, String> settings = new TreeMap<>();
         for (String resource : List.of(CPU, MEMORY)) {
@@ -119,8 +122,32 @@ public final class DefaultRequests {
         return settings;
     }
 
-    /** Returns the resources of a Redis container in a namespace that requires requests and limits. */
-    public static ResourceRequirements fallback(RedisCluster cluster) {
+    /** Returns the resources of a new Redis container in a namespace that requires requests and limits. */
+    public static ResourceRequirements fallback(RedisCluster cluster, NamespaceLimits limits) {
+        return fallback(cluster, limits, false);
+    }
+
+    /**
+     * Returns the fallback with the default memory limit of the namespace if that is enough, so that it is not
+     * overridden. A higher limit might not fit the quota.
+     *
+     * @param proven whether the pods have worked with the default limit
+     */
+    private static ResourceRequirements fallback(RedisCluster cluster, NamespaceLimits limits, boolean proven) {
+        long maxMemory = NodeMemoryLimit.of(cluster).orElse(0L);
+        BigDecimal requested =
+                Amounts.request(cluster.getSpec().getResources(), MEMORY).orElse(BigDecimal.ZERO);
+        ResourceRequirementsBuilder fallback = new ResourceRequirementsBuilder(recommended(cluster));
+        limits.defaultLimit(MEMORY)
+                .filter(limit -> limit.compareTo(requested) >= 0)
+                .filter(limit -> proven
+                        ? limit.longValue() > maxMemory
+                        : MemoryAdvice.of(cluster).isSafe(maxMemory, limit.longValue()))
+                .ifPresent(limit -> fallback.addToLimits(MEMORY, new Quantity(limit.toPlainString())));
+        return fallback.build();
+    }
+
+    private static ResourceRequirements recommended(RedisCluster cluster) {
         long maxMemory = NodeMemoryLimit.of(cluster).orElse(0L);
         return ResourceFit.fallback(
                 LEAST_CPU,
@@ -128,6 +155,12 @@ public final class DefaultRequests {
                 withOverhead(new Quantity(String.valueOf(maxMemory))),
                 Amounts.format(
                         MEMORY, BigDecimal.valueOf(MemoryAdvice.of(cluster).limitFor(maxMemory))));
+    }
+
+    private static boolean hasWorkedWithInheritedLimit(StatefulSet set) {
+        Container redis = set.getSpec().getTemplate().getSpec().getContainers().get(0);
+        return TemplateRollback.hasWorked(set)
+                && Amounts.limit(redis.getResources(), MEMORY).isEmpty();
     }
 
     /** Without pods, a new template restarts nothing. Admission may be rejecting the current template. */

@@ -30,7 +30,7 @@ public record MemoryAdvice(int recommended, int highest) {
     }
 
     /** Returns whether {@code maxMemory} leaves enough room below {@code limit}; both in bytes. */
-    boolean isSafe(long maxMemory, long limit) {
+    public boolean isSafe(long maxMemory, long limit) {
         return maxMemory * 100 <= limit * highest;
     }
 

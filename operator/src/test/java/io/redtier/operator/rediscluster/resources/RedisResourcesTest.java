@@ -14,6 +14,7 @@ import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import io.redtier.operator.rediscluster.sizing.MemoryAdvice;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,14 @@ class RedisResourcesTest {
     }
 
     private Map<String, String> fitted(NamespaceLimits limits) {
-        return DefaultRequests.fitted(wanted(), cluster, limits);
+        return DefaultRequests.fitted(wanted(), Optional.empty(), cluster, limits);
+    }
+
+    private Optional<StatefulSet> worked(Map<String, String> settings) {
+        StatefulSet set = apply(Optional.empty(), () -> settings);
+        RolloutProgress complete =
+                new RolloutProgress(Optional.empty(), Set.of(set.getMetadata().getName()));
+        return Optional.of(TemplateRollback.decide(set, Optional.of(set), complete, ""));
     }
 
     private StatefulSet apply(Optional<StatefulSet> actual, Supplier<Map<String, String>> settings) {
@@ -70,6 +78,28 @@ class RedisResourcesTest {
                         .getNumericalAmount()
                         .longValue())
                 .isEqualTo(MemoryAdvice.of(cluster).limitFor(512 << 20));
+    }
+
+    @Test
+    void keepsADefaultLimitThatIsSafeButBelowTheRecommendation() {
+        cluster.getSpec().setReplicas(2);
+
+        assertThat(fitted(Namespaces.withRange("default: {memory: 1Gi}"))).doesNotContainKey("limits.memory");
+        assertThat(fitted(Namespaces.withRange("default: {memory: 1000Mi}"))).containsEntry("limits.memory", "1280Mi");
+    }
+
+    @Test
+    void keepsADefaultLimitThatHasWorkedUnlessItIsNotAboveMaxMemory() {
+        NamespaceLimits tight = Namespaces.withRange("default: {memory: 550Mi}");
+        NamespaceLimits equal = Namespaces.withRange("default: {memory: 512Mi}");
+
+        assertThat(DefaultRequests.fitted(wanted(), worked(Map.of()), cluster, tight))
+                .doesNotContainKey("limits.memory");
+        assertThat(DefaultRequests.fitted(wanted(), worked(Map.of()), cluster, equal))
+                .containsKey("limits.memory");
+        assertThat(DefaultRequests.fitted(wanted(), worked(fitted(tight)), cluster, tight))
+                .as("these pods have never run with the default")
+                .containsKey("limits.memory");
     }
 
     @Test
