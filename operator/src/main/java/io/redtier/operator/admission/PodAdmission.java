@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -17,6 +18,9 @@ public final class PodAdmission {
 
     /** The reason of every condition that quotes the rejection of a pod. */
     public static final String REJECTED = "PodRejected";
+
+    /** A dry run delays the repairs of the same reconciliation. The next reconciliation repeats it anyway. */
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     private PodAdmission() {}
 
@@ -33,7 +37,7 @@ public final class PodAdmission {
                     NamespaceLimits.read(client, set.getMetadata().getNamespace()),
                     next.getSpec(),
                     replaced.stream().map(Pod::getSpec).toList(),
-                    dryRun(client, next));
+                    dryRun(impatient(client), next));
         } catch (KubernetesClientException e) {
             return Optional.of("the admission check failed: " + ServerRefusal.words(e));
         }
@@ -41,14 +45,26 @@ public final class PodAdmission {
 
     /** Returns why the StatefulSet cannot create a pod that it lacks; empty if no rejection is known. */
     public static Optional<String> ofMissing(KubernetesClient client, StatefulSet set, String name) {
+        KubernetesClient impatient = impatient(client);
+        Optional<String> rejection;
         try {
-            // Events are rate-limited and may be outdated. But only they show a rejected claim, or a policy that
-            // depends on who creates the pod.
-            return dryRun(client, pod(set, set.getSpec().getTemplate(), name))
-                    .or(() -> FailedCreates.of(client, set, " " + name + " "));
+            rejection = dryRun(impatient, pod(set, set.getSpec().getTemplate(), name));
         } catch (KubernetesClientException e) {
-            return Optional.empty();
+            rejection = Optional.empty();
         }
+        // Events are rate-limited and may be outdated. But only they show a rejected claim, a webhook that is slower
+        // than the timeout, or a policy that depends on who creates the pod.
+        return rejection.or(() -> FailedCreates.of(impatient, set, " " + name + " "));
+    }
+
+    /** Returns a client without retries that shares the connections and interceptors of the given one; do not close it. */
+    private static KubernetesClient impatient(KubernetesClient client) {
+        return client.newClient(
+                        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+                                .withRequestRetryBackoffLimit(0)
+                                .withRequestTimeout(TIMEOUT_MILLIS)
+                                .build())
+                .adapt(KubernetesClient.class);
     }
 
     /** Returns the rejection; empty if the pod is admitted, or if the operator lacks the permission to ask. */

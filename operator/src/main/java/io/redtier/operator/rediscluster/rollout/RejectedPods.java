@@ -97,13 +97,13 @@ public final class RejectedPods {
         if (known == null || known.ordinal() != ordinal || !known.generation().equals(generation)) {
             return new Gap(ordinal, generation, now.plus(CHECK_AFTER), Optional.empty());
         }
-        return now.isBefore(known.nextCheck())
-                ? known
-                : new Gap(
-                        ordinal,
-                        generation,
-                        now.plus(CHECK_AFTER),
-                        PodAdmission.ofMissing(client, set, set.getMetadata().getName() + "-" + ordinal));
+        if (now.isBefore(known.nextCheck())) {
+            return known;
+        }
+        Optional<String> rejection =
+                PodAdmission.ofMissing(client, set, set.getMetadata().getName() + "-" + ordinal);
+        // The check may have been slow, and must not be due again in the same reconciliation.
+        return new Gap(ordinal, generation, clock.instant().plus(CHECK_AFTER), rejection);
     }
 
     private static Optional<Integer> firstMissing(StatefulSet set, Collection<Pod> pods) {

@@ -10,7 +10,12 @@ import io.fabric8.kubernetes.api.model.ResourceQuotaListBuilder;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -27,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The checks before a pod is deleted, and the rollback when its replacement is rejected anyway. */
@@ -36,6 +42,8 @@ class PodAdmissionMockTest {
     private static final String NAMESPACE = "/api/v1/namespaces/shop/";
     private static final String TOO_LARGE =
             "pods \"shop-0\" is forbidden: maximum memory usage per Container is 1Gi, but limit is 2Gi";
+    private static final String OUTAGE =
+            "Internal error occurred: failed calling webhook \"policy.example.com\": connection refused";
     private static final Restart RESTART = new Restart(RollingSets.pod("shop", 0, false), "outdated");
 
     KubernetesMockServer server;
@@ -130,6 +138,38 @@ class PodAdmissionMockTest {
         assertThat(rejections).extracting(Rejection::message).containsExactly(TOO_LARGE);
         assertThat(Rollout.of(cluster, List.of(proven), List.of()).failure(rejections, Set.of()))
                 .isEmpty();
+    }
+
+    @Test
+    void aSlowDryRunPassesTheInterceptorsOnceAndIsNotDueAgain() {
+        dryRun(500, OUTAGE);
+        AtomicInteger requests = new AtomicInteger();
+        Interceptor slow = new Interceptor() {
+            @Override
+            public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                requests.incrementAndGet();
+                clock.advance(Duration.ofSeconds(20));
+            }
+        };
+        RejectedPods rejected = new RejectedPods(new ClusterMemory(), clock);
+        try (KubernetesClient retrying = new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(client.getConfiguration())
+                        .withRequestRetryBackoffLimit(3)
+                        .build())
+                .withHttpClientBuilderConsumer(builder -> builder.addOrReplaceInterceptor("slow", slow))
+                .build()) {
+            assertThat(rejected.of(cluster, List.of(proven), List.of(), retrying))
+                    .isEmpty();
+            clock.advance(Duration.ofSeconds(15));
+
+            assertThat(rejected.of(cluster, List.of(proven), List.of(), retrying))
+                    .hasSize(1);
+            assertThat(rejected.of(cluster, List.of(proven), List.of(), retrying))
+                    .hasSize(1);
+        }
+
+        assertThat(requests).hasValue(1);
+        assertThat(server.getRequestCount()).isEqualTo(1);
     }
 
     private List<Rejection> missing(StatefulSet set) {
