@@ -57,6 +57,11 @@ public final class PodAdmission {
         return rejection.or(() -> FailedCreates.of(impatient, set, " " + name + " "));
     }
 
+    /** Returns whether a rejection means that a webhook is unavailable, which says nothing about the pod. */
+    public static boolean isOutage(String rejection) {
+        return rejection.contains("failed calling webhook");
+    }
+
     /** Returns a client without retries that shares the connections and interceptors of the given one; do not close it. */
     private static KubernetesClient impatient(KubernetesClient client) {
         return client.newClient(

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -85,6 +86,7 @@ public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Ref
     public Optional<String> failure(List<Rejection> rejections, Set<String> primaries) {
         return rejections.stream()
                 .filter(rejection -> TemplateRollback.isOnTrial(rejection.set()))
+                .filter(rejection -> !PodAdmission.isOutage(rejection.message()))
                 .filter(rejection -> rejection.ordinal()
                         < TemplateRollback.settled(rejection.set()).orElse(Integer.MAX_VALUE))
                 .filter(rejection -> rejection

@@ -172,6 +172,17 @@ class PodAdmissionMockTest {
         assertThat(server.getRequestCount()).isEqualTo(1);
     }
 
+    @Test
+    void quotesAnUnavailableWebhookWithoutARollback() {
+        dryRun(500, OUTAGE);
+
+        List<Rejection> rejections = missing(onTrial);
+
+        assertThat(rejections).extracting(Rejection::message).containsExactly(OUTAGE);
+        assertThat(Rollout.of(cluster, List.of(onTrial), List.of()).failure(rejections, Set.of()))
+                .isEmpty();
+    }
+
     private List<Rejection> missing(StatefulSet set) {
         RejectedPods rejected = new RejectedPods(new ClusterMemory(), clock);
         assertThat(rejected.of(cluster, List.of(set), List.of(), client))
