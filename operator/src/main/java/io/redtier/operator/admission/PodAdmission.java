@@ -27,15 +27,21 @@ public final class PodAdmission {
     /**
      * Returns why pods of {@code template} could not replace the given pods; empty if they could.
      *
+     * @param former the template from which the given pods were created
      * @param replaced at least one pod of {@code set}, in the order of replacement
      */
     public static Optional<String> ofReplacing(
-            KubernetesClient client, StatefulSet set, PodTemplateSpec template, List<Pod> replaced) {
+            KubernetesClient client,
+            StatefulSet set,
+            PodTemplateSpec template,
+            PodTemplateSpec former,
+            List<Pod> replaced) {
         Pod next = pod(set, template, replaced.get(0).getMetadata().getName());
         try {
             return QuotaRoom.rejection(
                     NamespaceLimits.read(client, set.getMetadata().getNamespace()),
-                    next.getSpec(),
+                    QuotaRoom.withDefaultClass(
+                            next.getSpec(), former.getSpec(), replaced.get(0).getSpec()),
                     replaced.stream().map(Pod::getSpec).toList(),
                     dryRun(impatient(client), next));
         } catch (KubernetesClientException e) {

@@ -46,6 +46,24 @@ final class QuotaRoom {
                 .findFirst();
     }
 
+    /**
+     * Returns {@code next} with the default PriorityClass if it names no class. The operator may not list
+     * PriorityClasses, so it takes the default from a running pod whose template names no class either.
+     *
+     * @param former the template of {@code running}
+     */
+    static PodSpec withDefaultClass(PodSpec next, PodSpec former, PodSpec running) {
+        return namesClass(next) || namesClass(former)
+                ? next
+                : next.edit()
+                        .withPriorityClassName(running.getPriorityClassName())
+                        .build();
+    }
+
+    private static boolean namesClass(PodSpec pod) {
+        return pod.getPriorityClassName() != null && !pod.getPriorityClassName().isEmpty();
+    }
+
     private static Optional<String> shortage(
             ResourceQuota quota, PodUsage added, Map<String, Quantity> exact, List<PodSpec> replaced) {
         for (String name : new TreeSet<>(quota.getStatus().getHard().keySet())) {

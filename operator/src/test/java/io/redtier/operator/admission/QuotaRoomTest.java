@@ -86,6 +86,24 @@ class QuotaRoomTest {
     }
 
     @Test
+    void aTemplateWithoutAClassGetsTheDefaultPriorityClass() {
+        NamespaceLimits limits = Namespaces.withQuotas(Namespaces.quota("others", """
+                spec: {scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: NotIn, values: [usual]}]}}
+                status: {used: {limits.memory: '0'}, hard: {limits.memory: '0'}}
+                """));
+        PodSpec template = pod("1Gi");
+        PodSpec running = template.edit().withPriorityClassName("usual").build();
+        PodSpec high = template.edit().withPriorityClassName("high").build();
+
+        PodSpec next = QuotaRoom.withDefaultClass(template, template, running);
+
+        assertThat(QuotaRoom.rejection(limits, next, List.of(running), Optional.empty()))
+                .isEmpty();
+        assertThat(QuotaRoom.withDefaultClass(high, template, running)).isEqualTo(high);
+        assertThat(QuotaRoom.withDefaultClass(template, high, high)).isEqualTo(template);
+    }
+
+    @Test
     void usageIncludesSidecarsAndTheLargestInitContainer() {
         PodSpec pod = Serialization.unmarshal("""
                 initContainers:

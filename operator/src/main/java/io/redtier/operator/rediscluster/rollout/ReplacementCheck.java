@@ -47,7 +47,12 @@ public record ReplacementCheck(
         List<Pod> replaced = podsOf(actual);
         return replaced.isEmpty()
                 ? Optional.empty()
-                : PodAdmission.ofReplacing(client, actual, wanted.getSpec().getTemplate(), replaced);
+                : PodAdmission.ofReplacing(
+                        client,
+                        actual,
+                        wanted.getSpec().getTemplate(),
+                        actual.getSpec().getTemplate(),
+                        replaced);
     }
 
     /** Returns why a step must not run, with the remedy; empty unless it deletes a pod that would not come back. */
@@ -61,7 +66,8 @@ public record ReplacementCheck(
                             pod.getMetadata().getName().equals(restart.pod().name()))
                     .toList();
             if (!deleted.isEmpty()) {
-                return PodAdmission.ofReplacing(client, set, set.getSpec().getTemplate(), deleted)
+                return PodAdmission.ofReplacing(
+                                client, set, set.getSpec().getTemplate(), TemplateRollback.lastWorking(set), deleted)
                         .map(why -> describe("Pod not replaced: ", why, set));
             }
         }

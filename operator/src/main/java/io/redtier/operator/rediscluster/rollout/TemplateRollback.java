@@ -95,6 +95,14 @@ public final class TemplateRollback {
         return template == null ? null : hash(template);
     }
 
+    /** Returns the last template with which all pods of {@code set} were ready, or else its current template. */
+    static PodTemplateSpec lastWorking(StatefulSet set) {
+        String template = annotations(set).get(PROVEN);
+        return template == null
+                ? set.getSpec().getTemplate()
+                : Serialization.unmarshal(template, PodTemplateSpec.class);
+    }
+
     /** Hash of the template that has failed on {@code set}; null when there is none. */
     static String refused(StatefulSet set) {
         String id = annotations(set).get(REFUSED);
