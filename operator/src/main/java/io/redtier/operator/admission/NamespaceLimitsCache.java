@@ -1,11 +1,15 @@
 package io.redtier.operator.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.status.Conditions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +20,15 @@ import java.util.concurrent.TimeUnit;
 public class NamespaceLimitsCache {
 
     private static final Duration VALID = Duration.ofSeconds(30);
+    private static final Duration VALID_WHILE_IDLE = Duration.ofMinutes(5);
 
-    private record Entry(Instant at, CompletableFuture<NamespaceLimits> limits) {}
+    private record Entry(Instant at, CompletableFuture<NamespaceLimits> limits) {
+
+        boolean isStale(Instant now, Duration valid) {
+            return limits.isCompletedExceptionally()
+                    || (limits.isDone() && !at.plus(valid).isAfter(now));
+        }
+    }
 
     private final KubernetesClient client;
     private final Clock clock;
@@ -28,10 +39,11 @@ public class NamespaceLimitsCache {
         this.clock = clock;
     }
 
-    /** Returns the limits, or throws what the API server answered. */
-    public NamespaceLimits get(String namespace) {
+    /** Returns the limits of the cluster's namespace, or throws what the API server answered. */
+    public NamespaceLimits get(RedisCluster cluster) {
         try {
-            return load(namespace).join();
+            return load(cluster.getMetadata().getNamespace(), isIdle(cluster) ? VALID_WHILE_IDLE : VALID)
+                    .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
@@ -39,22 +51,42 @@ public class NamespaceLimitsCache {
 
     /** Returns the limits without blocking. Completes with no limits if the API server fails or is too slow. */
     public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
-        return load(namespace)
+        return load(namespace, VALID)
                 .exceptionally(failure -> NamespaceLimits.NONE)
                 .completeOnTimeout(NamespaceLimits.NONE, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<NamespaceLimits> load(String namespace) {
+    /** Returns whether the cluster is ready, its spec is applied, and none of its pods is rejected. */
+    private static boolean isIdle(RedisCluster cluster) {
+        RedisClusterStatus status = cluster.getStatus();
+        return status != null
+                && Objects.equals(
+                        status.getObservedGeneration(), cluster.getMetadata().getGeneration())
+                && isTrue(status, "Ready")
+                && isTrue(status, "ConfigurationApplied")
+                && !isTrue(status, "Reconciling")
+                && status.getConditions().stream()
+                        .noneMatch(condition -> PodAdmission.REJECTED.equals(condition.getReason()));
+    }
+
+    private static boolean isTrue(RedisClusterStatus status, String type) {
+        return Conditions.find(status.getConditions(), type)
+                .filter(condition -> "True".equals(condition.getStatus()))
+                .isPresent();
+    }
+
+    private CompletableFuture<NamespaceLimits> load(String namespace, Duration valid) {
         Instant now = clock.instant();
-        entries.values()
-                .removeIf(entry -> entry.limits().isCompletedExceptionally()
-                        || entry.limits().isDone() && !entry.at().plus(VALID).isAfter(now));
-        return entries.computeIfAbsent(
+        entries.values().removeIf(entry -> entry.isStale(now, VALID_WHILE_IDLE));
+        return entries.compute(
                         namespace,
-                        absent -> new Entry(
-                                now,
-                                CompletableFuture.supplyAsync(
-                                        () -> NamespaceLimits.read(client, namespace), NamespaceLimitsCache::start)))
+                        (key, known) -> known != null && !known.isStale(now, valid)
+                                ? known
+                                : new Entry(
+                                        now,
+                                        CompletableFuture.supplyAsync(
+                                                () -> NamespaceLimits.read(client, namespace),
+                                                NamespaceLimitsCache::start)))
                 .limits();
     }
 

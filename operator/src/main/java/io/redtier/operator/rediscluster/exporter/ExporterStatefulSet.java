@@ -83,10 +83,7 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live()),
                 ClusterSpec.hasPassword(cluster) ? Optional.of(password(cluster, context)) : Optional.empty());
-        new ResourceFit(
-                        limits.get(cluster.getMetadata().getNamespace()),
-                        cluster.getSpec().getExporter().getResources(),
-                        FALLBACK)
+        new ResourceFit(limits.get(cluster), cluster.getSpec().getExporter().getResources(), FALLBACK)
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.EXPORTER);
         return wanted;
     }

@@ -78,7 +78,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                         ? Optional.of(state.config().live().get(TlsDirectives.CLIENTS))
                         : Optional.empty());
         new ResourceFit(
-                        limits.get(cluster.getMetadata().getNamespace()),
+                        limits.get(cluster),
                         cluster.getSpec().getExternalAccess().getResources(),
                         SidecarImage.fallback(settings))
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), COMPONENT);

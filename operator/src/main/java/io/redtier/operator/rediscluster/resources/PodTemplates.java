@@ -33,7 +33,7 @@ public final class PodTemplates {
         boolean urgent = actual.filter(set -> differ(set, wanted, SentinelStatefulSet.CERTIFICATE)
                         || (state.sentinelRestarts() && differ(set, wanted, TlsPods.TRUST)))
                 .isPresent();
-        Optional<String> rejection = actual.filter(set -> !urgent)
+        Optional<String> rejection = actual.filter(set -> state.restarts() && !urgent)
                 .flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
         StatefulSet chosen = TemplateRollback.decide(
                 wanted,

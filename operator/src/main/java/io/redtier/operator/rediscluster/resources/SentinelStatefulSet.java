@@ -55,10 +55,7 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(), certificate);
-        new ResourceFit(
-                        limits.get(cluster.getMetadata().getNamespace()),
-                        ClusterSpec.sentinel(cluster).getResources(),
-                        FALLBACK)
+        new ResourceFit(limits.get(cluster), ClusterSpec.sentinel(cluster).getResources(), FALLBACK)
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.SENTINEL);
         certificate
                 .flatMap(serial -> Certificates.files(context))
