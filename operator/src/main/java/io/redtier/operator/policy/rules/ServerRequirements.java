@@ -16,7 +16,7 @@ final class ServerRequirements {
 
     private ServerRequirements() {}
 
-    /** Rejects a new entry that needs an unknown property, and any lock that needs a missing command. */
+    /** Rejects a new entry that needs an unknown property, and a new or changed lock that needs a missing command. */
     static Optional<Acceptance> rejection(Policy policy, WorkloadInputs inputs) {
         for (ClusterUse use : policy.uses()) {
             List<String> unknown = unknown(use, inputs);
@@ -24,25 +24,19 @@ final class ServerRequirements {
                 return Optional.of(Acceptance.rejected(Reason.UNSAFE_EVICTION, unknown.get(0)));
             }
         }
-        for (Map.Entry<String, LockEntry> lock : new TreeMap<>(policy.part().locks()).entrySet()) {
-            ClusterFacts cluster =
-                    inputs.clusters().get(ClusterId.parse(lock.getValue().cluster()));
-            if (lock.getValue().minReplicasAcked() > 0
-                    && cluster.missingCommands().contains("WAIT")) {
-                return Optional.of(Acceptance.rejected(
-                        Reason.INVALID,
-                        "spec.locks." + lock.getKey() + ".minReplicasAcked: "
-                                + cluster.id().described()
-                                + " does not have the WAIT command, so the lock could never be acquired; set it to 0"));
-            }
-        }
-        return Optional.empty();
+        Map<String, LockEntry> changed = new TreeMap<>(policy.part().locks());
+        Map<String, LockEntry> published = inputs.publishedPart(policy.id()).locks();
+        changed.entrySet().removeIf(lock -> waitsAsBefore(lock.getValue(), published.get(lock.getKey())));
+        return withoutWait(changed, inputs).stream()
+                .findFirst()
+                .map(problem -> Acceptance.rejected(Reason.INVALID, problem));
     }
 
     /** Returns the warnings for an accepted policy. */
     static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>();
         policy.uses().forEach(use -> warnings.addAll(unknown(use, inputs)));
+        warnings.addAll(withoutWait(policy.part().locks(), inputs));
         new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
             ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(cache.cluster()));
             if (cache.readFrom() == CacheEntry.ReadFrom.PreferReplica
@@ -53,6 +47,25 @@ final class ServerRequirements {
             }
         });
         return warnings;
+    }
+
+    private static boolean waitsAsBefore(LockEntry lock, LockEntry published) {
+        return published != null
+                && published.cluster().equals(lock.cluster())
+                && published.minReplicasAcked() == lock.minReplicasAcked();
+    }
+
+    private static List<String> withoutWait(Map<String, LockEntry> locks, WorkloadInputs inputs) {
+        List<String> problems = new ArrayList<>();
+        new TreeMap<>(locks).forEach((name, lock) -> {
+            ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(lock.cluster()));
+            if (lock.minReplicasAcked() > 0 && cluster.missingCommands().contains("WAIT")) {
+                problems.add("spec.locks." + name + ".minReplicasAcked: "
+                        + cluster.id().described()
+                        + " does not have the WAIT command, so the lock could never be acquired; set it to 0");
+            }
+        });
+        return problems;
     }
 
     private static List<String> unknown(ClusterUse use, WorkloadInputs inputs) {

@@ -93,6 +93,35 @@ class ExternalRedisRulesTest {
     }
 
     @Test
+    void aMissingWaitCommandRejectsOnlyANewOrChangedLock() {
+        Resolution before = acknowledged(1, "[]").resolve();
+
+        Resolution after = acknowledged(1, "[WAIT]").published(before).resolve();
+
+        assertAccepted(after, "shop/pay");
+        assertThat(Expectations.verdict(after, "shop/pay").warnings())
+                .anySatisfy(warning -> assertThat(warning).contains("spec.locks.payment.minReplicasAcked", "WAIT"));
+        assertRejected(acknowledged(1, "[WAIT]").resolve(), "shop/pay", Reason.INVALID, "WAIT");
+        assertRejected(acknowledged(2, "[WAIT]").published(before).resolve(), "shop/pay", Reason.INVALID, "WAIT");
+    }
+
+    private static Given acknowledged(int replicas, String missingCommands) {
+        String nodes =
+                "[{address: 'a:1', role: Primary}, {address: 'b:1', role: Replica}, {address: 'c:1', role: Replica}]";
+        return Given.catalog()
+                .external(
+                        "shop",
+                        STANDALONE,
+                        "evictionPolicy: noeviction, nodes: " + nodes + ", missingCommands: " + missingCommands)
+                .with(cachePolicy("shop/pay", 1, """
+                        clusterRef: {kind: ExternalRedis, name: shop}
+                        targetRefs: [{kind: Deployment, name: catalog}]
+                        keyPrefix: "pay:"
+                        locks: {payment: {lease: 10s, minReplicasAcked: %s}}
+                        """.formatted(replicas)));
+    }
+
+    @Test
     void aReportedEvictionPolicyOverridesTheDeclaredOne() {
         assertRejected(
                 Given.catalog()
