@@ -1,11 +1,14 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.externalredis.ExternalRedisStatus;
+import io.redtier.crds.rediscluster.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -19,37 +22,53 @@ record Capabilities(boolean sharded, List<String> missingCommands) {
     /** Their slots, 15495 and 3300, are far apart, so that they are also on different shards. */
     private static final List<String> KEYS = List.of("redtier:probe:{a}", "redtier:probe:{b}");
 
-    /** @param clusterMode whether the server is a node of a Redis Cluster, which is not a proxy for shards */
-    static Capabilities probe(Jedis jedis, boolean clusterMode) {
+    private static final Pattern MISSING = Pattern.compile(
+            "^ERR.*(unknown command|unsupported|not supported|disabled|command.* not allowed)",
+            Pattern.CASE_INSENSITIVE);
+
+    /** @param shared whether workloads use the operator's Redis user */
+    static Capabilities probe(Jedis jedis, ExternalRedis external, boolean shared) {
+        ExternalRedisStatus status = Optional.ofNullable(external.getStatus()).orElseGet(ExternalRedisStatus::new);
+        Capabilities before = new Capabilities(
+                Boolean.TRUE.equals(status.getSharded()),
+                Optional.ofNullable(status.getMissingCommands()).orElse(List.of()));
         List<String> missing = new ArrayList<>();
-        if (isMissing(() -> jedis.sendCommand(Command.ROLE))) {
+        if (before.lacks("ROLE", error(() -> jedis.sendCommand(Command.ROLE)), shared)) {
             missing.add("ROLE");
         }
         // Waits for no replica, so it returns immediately.
-        if (isMissing(() -> jedis.sendCommand(Command.WAIT, "0", "1"))) {
+        if (before.lacks("WAIT", error(() -> jedis.sendCommand(Command.WAIT, "0", "1")), shared)) {
             missing.add("WAIT");
         }
-        boolean sharded = !clusterMode
-                && error(() -> jedis.eval("return 1", KEYS, List.of()))
-                        .filter(e -> String.valueOf(e.getMessage()).contains("CROSSSLOT"))
-                        .isPresent();
+        // A node of a Redis Cluster is not a proxy for shards.
+        boolean sharded = external.getSpec().getMode() != Mode.Cluster
+                && before.isShardedAfter(error(() -> jedis.eval("return 1", KEYS, List.of())));
         return new Capabilities(sharded, List.copyOf(missing));
     }
 
-    /** A command that the operator's user may not run can still be allowed for workloads. */
-    private static boolean isMissing(Runnable command) {
-        return error(command)
-                .filter(e -> !(e instanceof JedisAccessControlException))
-                .filter(e -> String.valueOf(e.getMessage()).startsWith("ERR"))
-                .isPresent();
+    /** Returns whether the command is missing after this reply. An error such as BUSY changes nothing. */
+    boolean lacks(String command, Optional<String> error, boolean shared) {
+        if (error.isEmpty()) {
+            return false;
+        }
+        if (error.get().startsWith("NOPERM")) {
+            // A command that the operator's user may not run can still be allowed for the users of workloads.
+            return shared;
+        }
+        return MISSING.matcher(error.get()).find() || missingCommands.contains(command);
     }
 
-    private static Optional<JedisDataException> error(Runnable command) {
+    /** Returns whether the server is sharded after this reply to a script with keys in two slots. */
+    boolean isShardedAfter(Optional<String> error) {
+        return error.filter(message -> sharded || message.contains("CROSSSLOT")).isPresent();
+    }
+
+    private static Optional<String> error(Runnable command) {
         try {
             command.run();
             return Optional.empty();
         } catch (JedisDataException e) {
-            return Optional.of(e);
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 }

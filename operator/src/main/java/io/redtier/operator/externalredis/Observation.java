@@ -5,7 +5,6 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.OwnUsers;
 import io.redtier.crds.externalredis.WorkloadLogins;
-import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.acl.AclUser;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,13 +57,13 @@ public class Observation {
                     if (primary) {
                         infos.add(ServerInfo.parse(jedis.info()));
                     }
-                    if (primary && capabilities.isEmpty()) {
-                        capabilities = Optional.of(
-                                Capabilities.probe(jedis, external.getSpec().getMode() == Mode.Cluster));
-                    }
                     if (logins.isEmpty()) {
                         refusal = mayMakeUsers(external, access) ? known.refusal(jedis) : Optional.empty();
                         logins = Optional.of(logins(external, access, refusal));
+                    }
+                    if (primary && capabilities.isEmpty()) {
+                        capabilities = Optional.of(
+                                Capabilities.probe(jedis, external, logins.orElseThrow() != WorkloadLogins.Own));
                     }
                     if (refusal.isEmpty() && mayMakeUsers(external, access)) {
                         changes.addAll(known.apply(node.getAddress(), jedis, wanted, isGone));
