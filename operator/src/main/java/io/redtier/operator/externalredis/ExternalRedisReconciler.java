@@ -19,6 +19,7 @@ import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import java.time.Clock;
@@ -107,7 +108,7 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
                     .isPresent()) {
                 continue;
             }
-            if (condition.getStatus().equals("True")) {
+            if (condition.getStatus().equals("True") && !condition.getType().equals(EndOfSupport.TYPE)) {
                 events.normal(external, condition.getReason(), condition.getMessage());
             } else {
                 events.warning(external, condition.getReason(), condition.getMessage());

@@ -10,6 +10,7 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
@@ -52,6 +53,9 @@ final class ExternalStatus {
                     ExternalProperties.of(external.getSpec(), status).evictionPolicy(),
                     status.getEvictionPolicy() == null));
         }
+        Optional.ofNullable(status.getServer())
+                .flatMap(server -> EndOfSupport.ofExternal(server, now))
+                .ifPresent(conditions::add);
         status.setConditions(Conditions.merge(
                 before.getConditions(), conditions, external.getMetadata().getGeneration(), now));
         status.setObservedGeneration(external.getMetadata().getGeneration());

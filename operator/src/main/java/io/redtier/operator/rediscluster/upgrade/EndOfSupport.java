@@ -42,14 +42,7 @@ public final class EndOfSupport {
      */
     public static Optional<StatusCondition> condition(Collection<String> servers, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
-        List<String> ended = servers.stream()
-                .map(LINE::matcher)
-                .filter(Matcher::lookingAt)
-                .map(Matcher::group)
-                .filter(line -> hasEnded(line, today))
-                .distinct()
-                .sorted()
-                .toList();
+        List<String> ended = ended(servers, today);
         if (ended.isEmpty()) {
             return Optional.empty();
         }
@@ -60,6 +53,28 @@ public final class EndOfSupport {
                 "upstream support for " + String.join(" and ", ended)
                         + " has ended, including security fixes; set spec.version or spec.image to a maintained version"
                         + (recommends ? ", such as " + RECOMMENDED : "")));
+    }
+
+    /** Returns the condition for the server of an ExternalRedis, whose provider may still patch it. */
+    public static Optional<StatusCondition> ofExternal(String server, Instant now) {
+        return ended(List.of(server), LocalDate.ofInstant(now, ZoneOffset.UTC)).stream()
+                .findFirst()
+                .map(line -> StatusCondition.isTrue(
+                        TYPE,
+                        "NoSecurityFixes",
+                        "upstream support for " + line
+                                + " has ended; upgrade the server unless your provider still supplies security fixes"));
+    }
+
+    private static List<String> ended(Collection<String> servers, LocalDate today) {
+        return servers.stream()
+                .map(LINE::matcher)
+                .filter(Matcher::lookingAt)
+                .map(Matcher::group)
+                .filter(line -> hasEnded(line, today))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static boolean hasEnded(String line, LocalDate today) {
