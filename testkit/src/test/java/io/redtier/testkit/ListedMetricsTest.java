@@ -41,7 +41,8 @@ class ListedMetricsTest {
             "redtier_document_errors_total",
             "redtier_queue_lost_total",
             "redtier_redis_reads_total",
-            "redtier_sidecar_open_requests");
+            "redtier_sidecar_open_requests",
+            "redtier_sidecar_shed_total");
 
     private static final PolicyDocument POLICIES = PolicyDocuments.read("""
             {"schemaVersion": 1, "generation": 1,
