@@ -19,13 +19,18 @@ excuse_namespace() {
   operator_pods | jq -Rc --argjson line "$(audit_log | wc -l)" --arg namespace "$1" '{pod: ., $line, $namespace}' >>"$SUITE/excused"
 }
 
+# excuse_node_reads LINE: ignores the reads of Kubernetes nodes from that line of the log until now. With watchNamespaces the chart
+# does not grant them, and the operator works without them.
+excuse_node_reads() { jq -nc --argjson line "$1" --argjson last "$(audit_log | wc -l)" '{$line, $last}' >>"$SUITE/excused"; }
+
 # Fails if the API server denied a request of the operator for lack of permissions, or has recorded no request.
 check_audit_log() {
   local requests denied
   requests=$(audit_log | jq -Rc --argjson start "$AUDIT_START" --slurpfile excused "$SUITE/excused" 'input_line_number as $line
     | select($line > $start) | fromjson? | .user.extra["authentication.kubernetes.io/pod-name"][0] as $pod
     | .objectRef.namespace as $namespace
-    | select(all($excused[]; .pod != $pod or $line <= .line or (.namespace and .namespace != $namespace)))')
+    | select(.objectRef.resource != "nodes" or all($excused[]; .last == null or $line <= .line or $line > .last))
+    | select(all($excused[]; .last != null or .pod != $pod or $line <= .line or (.namespace and .namespace != $namespace)))')
   # Admission checks the permissions for owner references, and reports an ordinary 403.
   denied=$(jq -r 'select(.annotations["authorization.k8s.io/decision"] == "forbid"
       or (.responseStatus.code == 403 and (.responseStatus.message // "" | test("ownerRef"))))
