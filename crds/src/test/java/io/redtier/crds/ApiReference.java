@@ -42,7 +42,7 @@ final class ApiReference {
                 + Files.readString(PARTS.resolve("introduction.txt"))
                 + crds.stream().map(ApiReference::section).collect(Collectors.joining())
                 + "\n"
-                + Files.readString(PARTS.resolve("names.md"));
+                + Files.readString(PARTS.resolve("names.txt"));
     }
 
     /** Returns the section for one CRD. */

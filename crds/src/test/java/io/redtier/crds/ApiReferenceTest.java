@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks docs/api-reference.md against the CRDs and the operator's source. {@code -Dcrds.update} rewrites the page. */
 class ApiReferenceTest {
 
-    private static final Path NAMES = ApiReference.PARTS.resolve("names.md");
+    private static final Path NAMES = ApiReference.PARTS.resolve("names.txt");
     private static final Path OTHER_LITERALS = ApiReference.PARTS.resolve("other-literals.txt");
 
     /** The form of condition types, reasons, labels and annotations. */

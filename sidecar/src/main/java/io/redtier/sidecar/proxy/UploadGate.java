@@ -2,6 +2,7 @@ package io.redtier.sidecar.proxy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,7 +36,7 @@ final class UploadGate extends ChannelDuplexHandler {
             if (bytesInThisRead > LARGE && exceedsLimit(context)) {
                 bytes.release();
                 onShed.run();
-                context.close();
+                ChannelFuture unused = context.close();
                 return;
             }
         }
@@ -51,7 +52,7 @@ final class UploadGate extends ChannelDuplexHandler {
                 context.channel().isActive() && !context.channel().config().isAutoRead();
         if (waits && exceedsLimit(context)) {
             onShed.run();
-            context.close();
+            ChannelFuture unused = context.close();
         } else {
             count(waits);
         }
