@@ -77,7 +77,7 @@ class EnforcedMockTest {
 
     @Test
     void anAcceptedPolicySaysWhatItDoesNotDo() {
-        String namespace = "warning:";
+        String namespace = "warned";
         Workload workload = new Workload(namespace, "Deployment", "catalog");
         objects.shop(namespace);
         objects.limitPolicy(namespace, "per-ip", 10);
@@ -99,7 +99,7 @@ class EnforcedMockTest {
         world.event(namespace, "per-ip", "ClientsCountAsOne", "redtier.io/trusted-proxies");
 
         objects.cachePolicy(
-                namespace, "pages", "{name: redis}", "warning:", "caches: {all: {ttl: 1h, http: {paths: [/api/.*]}}}");
+                namespace, "pages", "{name: redis}", "warned:", "caches: {all: {ttl: 1h, http: {paths: [/api/.*]}}}");
         assertThat(world.condition(namespace, "pages", "PathsNeverMatch", "ForeignSyntax"))
                 .contains("use \"/api/**\"");
         world.condition(namespace, "pages", "Accepted", "Accepted");

@@ -9,6 +9,7 @@ import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependentResource;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -42,7 +43,8 @@ class DependentsTest {
 
         Constructor<?> constructor = type.getConstructors()[0];
         Object[] settings = Stream.of(constructor.getParameterTypes())
-                .map(CONFIG::getConfigMapping)
+                // Finding an object by its name must not need the limits of the namespace.
+                .map(parameter -> parameter == NamespaceLimitsCache.class ? null : CONFIG.getConfigMapping(parameter))
                 .toArray();
         var dependent = type.cast(constructor.newInstance(settings));
 

@@ -40,7 +40,7 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
         List<String> silent = instances.silent();
         if (!silent.isEmpty()) {
             words.add("no report from " + String.join(", ", firstOf(silent))
-                    + " (ready, but has no policy document yet, cannot reach Redis, or does not use Redtier)");
+                    + " (no policy document yet, no access to Redis, or not using Redtier)");
         }
         int reporting = instances.reports().size();
         return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size(), List.copyOf(words));

@@ -40,7 +40,10 @@ class ReportQuotaTest {
     void whoIsNotReadIsToldUntilThereIsRoom() {
         quota.unread(ORDERS, REDIS);
 
-        assertThat(quota.warnings(ORDERS)).singleElement().asString().contains("RedisCluster shop/redis", "100 bytes");
+        assertThat(quota.warnings(ORDERS))
+                .singleElement()
+                .asString()
+                .contains("RedisCluster shop/redis", "100-byte quota");
         assertThat(quota.warnings(CATALOG)).isEmpty();
         assertThat(quota.room(CATALOG, REDIS)).isEqualTo(MOST);
 

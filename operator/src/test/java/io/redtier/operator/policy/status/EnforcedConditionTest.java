@@ -100,8 +100,8 @@ class EnforcedConditionTest {
                 "False",
                 "NotYetLoaded",
                 "1 of 3 instances of Deployment shop/catalog (revision " + REVISION
-                        + ") have loaded the policy: no report from b, c (ready, but has no policy document yet,"
-                        + " cannot reach Redis, or does not use Redtier)");
+                        + ") have loaded the policy: no report from b, c (no policy document yet,"
+                        + " no access to Redis, or not using Redtier)");
         assertThat(status.getInstances().getSummary()).isEqualTo("1/3");
     }
 }
