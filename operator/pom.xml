@@ -13,8 +13,6 @@
   <properties>
     <!-- Nodes and pods of one observation are compared as the very objects that they are. -->
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
-    <!-- One for each suite: they mostly wait. -->
-    <it.forks>4</it.forks>
     <unit.forks>2</unit.forks>
   </properties>
 
@@ -148,7 +146,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The best order for two forks, which the full tier uses. -->
+          <!-- The best order for two forks. -->
           <runOrder>reversealphabetical</runOrder>
           <includes combine.self="override">
             <include>**/*Suite.java</include>

@@ -10,11 +10,6 @@
   <name>Redtier runtime library</name>
   <description>Caching, locks, rate limits and queues on Redis, driven by a policy document</description>
 
-  <properties>
-    <!-- The integration tests mostly wait, and nearly all other modules wait for them. -->
-    <it.forks>4</it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>redis.clients</groupId>

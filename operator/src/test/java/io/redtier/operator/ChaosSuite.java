@@ -6,7 +6,7 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The tests of {@code ./redtier test} that start servers run as four suites at the same time: the classes of one share what the
+ * The tests of {@code ./redtier test} that start servers run as four suites, two at a time: the classes of one share what the
  * first of them starts. Each class belongs to exactly one by its package and its tags. This one has those on the one arena of the
  * chaos tests.
  */
