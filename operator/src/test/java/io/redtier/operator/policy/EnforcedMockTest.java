@@ -144,7 +144,7 @@ class EnforcedMockTest {
         report(workload, "one", document, null);
         world.eventually("who is missing is named", () -> assertThat(
                         world.condition(namespace, "catalog", "Enforced", "NotYetLoaded"))
-                .contains("1 of 2 instances", "no report from two (ready"));
+                .contains("1 of 2 instances", "no report from two (no policy document yet"));
 
         report(workload, "two", document, null);
         assertThat(world.condition(namespace, "catalog", "Enforced", "Enforced"))
