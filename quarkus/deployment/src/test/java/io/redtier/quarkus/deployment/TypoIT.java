@@ -40,7 +40,7 @@ class TypoIT {
         StringWriter text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text));
         assertThat(text.toString())
-                .contains("Wrong.typo: there is no parameter \"#tenat\"; write #tenant")
+                .contains("Wrong.typo: there is no parameter \"#tenat\"; use #tenant")
                 .contains("Wrong.property: java.lang.String has no property \"lenght\"")
                 .contains("@Locked(\"orders\")", "return a CompletionStage");
     }
