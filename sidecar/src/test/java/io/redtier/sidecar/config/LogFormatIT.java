@@ -52,7 +52,7 @@ class LogFormatIT {
                         "INFO jul of Java",
                         "WARN vertx of Vert.x",
                         "ERROR netty of Netty",
-                        "ERROR " + LogFormat.class.getName() + " thread main has failed",
+                        "ERROR " + LogFormat.class.getName() + " uncaught exception in thread main",
                         "INFO end at the end");
         assertThat(lines.get(0).path("stackTrace").asText()).startsWith("java.lang.IllegalStateException: why\n");
         assertThat(lines.get(4).path("stackTrace").asText()).contains("nobody catches it");
