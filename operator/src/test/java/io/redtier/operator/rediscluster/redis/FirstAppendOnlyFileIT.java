@@ -49,7 +49,8 @@ class FirstAppendOnlyFileIT {
     @Test
     void aReplicaThatIsToHaveSnapshotsEndsAtOnce() throws IOException {
         try (LocalPods pods = start(PersistenceMode.AppendOnly)) {
-            fill(pods, "shop-0"); // so that its first snapshot takes a while, too
+            // A finished snapshot turns the append-only file off. This one outlasts the test, and the copy cancels it.
+            fill(pods, "shop-0", 3000);
             pods.stop("shop-0");
         }
         try (LocalPods pods = start(PersistenceMode.Snapshot)) {
@@ -72,7 +73,8 @@ class FirstAppendOnlyFileIT {
 
     /** Lets shop-0 copy shop-1, and returns in the middle of its first append-only file. */
     private void copySlowly(LocalPods pods) {
-        fill(pods, "shop-1");
+        // Six seconds of writing: long enough to be seen on a machine that stalls for seconds.
+        fill(pods, "shop-1", 60);
         try (Jedis replica = connect(pods, "shop-0")) {
             replica.replicaof(pods.ip("shop-1"), 6379);
             await("the first append-only file is being written")
@@ -82,10 +84,10 @@ class FirstAppendOnlyFileIT {
         }
     }
 
-    private void fill(LocalPods pods, String pod) {
+    /** Adds keys, each of which takes 0.1 s to write to a snapshot or an append-only file. */
+    private void fill(LocalPods pods, String pod, int keys) {
         try (Jedis jedis = connect(pods, pod)) {
-            // Each takes 0.1 s to write: long enough to be seen on a machine that stalls for seconds.
-            for (int i = 0; i < 60; i++) {
+            for (int i = 0; i < keys; i++) {
                 jedis.set("key-" + i, "value");
             }
         }
