@@ -855,9 +855,11 @@ spec:
                   properties:
                     group:
                       default: apps
-                      description: 'API group of the workload, for example argoproj.io
-                        for a Rollout. Any group other than apps requires a selector.
-                        Default: apps.'
+                      description: 'API group of the target: gateway.networking.k8s.io
+                        for an HTTPRoute, GRPCRoute or Gateway, networking.k8s.io
+                        for an Ingress, or for example argoproj.io for a Rollout.
+                        A workload outside the group apps requires a selector. Default:
+                        apps.'
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -865,14 +867,15 @@ spec:
                           apps
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     kind:
-                      description: 'Kind of the workload: Deployment, StatefulSet
-                        or DaemonSet. With another group, any kind that has pods,
-                        for example Rollout.'
+                      description: 'Kind of the target: Deployment, StatefulSet or
+                        DaemonSet. With another group, any kind that has pods, for
+                        example Rollout. A RateLimitPolicy can also target an HTTPRoute,
+                        GRPCRoute, Gateway or Ingress.'
                       maxLength: 63
                       pattern: ^[A-Z][A-Za-z0-9]*$
                       type: string
                     name:
-                      description: Name of the workload, in the policy's namespace.
+                      description: Name of the target, in the policy's namespace.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -882,7 +885,7 @@ spec:
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     selector:
                       description: Label selector for the workload's pods, as in the
-                        workload's spec.selector. Only for kinds outside the group
+                        workload's spec.selector. Only for workloads outside the group
                         apps. The policy takes effect when a matching pod exists.
                       properties:
                         matchExpressions:
@@ -911,20 +914,31 @@ spec:
                   - fieldPath: .kind
                     message: in group apps, only a Deployment, StatefulSet or DaemonSet
                       can be selected; for another kind, set its group and a pod selector
-                    messageExpression: '''a policy cannot select a '' + self.kind
-                      + '' of group apps; set kind: Deployment, StatefulSet or DaemonSet,
-                      or set the group of that kind and a pod selector'''
+                    messageExpression: 'self.kind in [''HTTPRoute'', ''GRPCRoute'',
+                      ''Gateway'', ''Ingress''] ? ''the kind '' + self.kind + '' is
+                      not in the default group apps; set group: '' + (self.kind ==
+                      ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io'' :
+                      ''a policy cannot select a '' + self.kind + '' of group apps;
+                      set kind: Deployment, StatefulSet or DaemonSet, or set the group
+                      of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
                     message: a kind outside the group apps requires a pod selector;
                       set selector
-                    messageExpression: '''a '' + self.kind + '' outside the group
-                      apps requires a pod selector; set selector: {matchLabels: {app:
-                      '' + self.name + ''}}'' + (self.kind in [''Deployment'', ''StatefulSet'',
-                      ''DaemonSet''] ? '', or remove the group'' : '''')'
+                    messageExpression: 'self.kind in [''HTTPRoute'', ''GRPCRoute'',
+                      ''Gateway'', ''Ingress''] ? ''for a route, set group: '' + (self.kind
+                      == ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io;
+                      a workload of another group requires a pod selector'' : ''a
+                      '' + self.kind + '' outside the group apps requires a pod selector;
+                      set selector: {matchLabels: {app: '' + self.name + ''}}'' +
+                      (self.kind in [''Deployment'', ''StatefulSet'', ''DaemonSet'']
+                      ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
-                    rule: self.group == 'apps' || has(self.selector)
+                    rule: self.group == 'apps' || has(self.selector) || (self.group
+                      == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute',
+                      'GRPCRoute', 'Gateway']) || (self.group == 'networking.k8s.io'
+                      && self.kind == 'Ingress')
                   - fieldPath: .selector
                     message: selector applies only to kinds outside the group apps;
                       remove selector, or set the group of the kind
@@ -945,6 +959,12 @@ spec:
                 - kind
                 - name
                 x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: only a RateLimitPolicy can target a route or a Gateway;
+                    target the workload behind the route
+                  rule: '!self.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
+                    && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
+                    == ''networking.k8s.io'' && t.kind == ''Ingress''))))'
             required:
             - clusterRef
             - keyPrefix
@@ -1103,6 +1123,47 @@ spec:
                     description: Time of the purge. Instances stop serving the purged
                       values within one second.
                     type: string
+                type: object
+              gateway:
+                description: The address of the rate limit service that gateways call.
+                  Only for a RateLimitPolicy that targets routes.
+                properties:
+                  grpcPort:
+                    description: Port of the gRPC service envoy.service.ratelimit.v3.
+                    type: integer
+                  host:
+                    description: Host name of the rate limit service, for example
+                      redtier-ratelimit.shop.svc.
+                    type: string
+                  httpPort:
+                    description: Port of the HTTP check, for Traefik, nginx, Caddy
+                      and Envoy's ext_authz.
+                    type: integer
+                  routes:
+                    description: The targeted routes for which the policy is in effect.
+                    items:
+                      properties:
+                        hosts:
+                          description: The first 16 host names of the route. Absent
+                            if the route matches every host.
+                          items:
+                            type: string
+                          type: array
+                        kind:
+                          description: 'Kind of the route: HTTPRoute, GRPCRoute, Gateway
+                            or Ingress.'
+                          type: string
+                        name:
+                          description: Name of the route.
+                          type: string
+                        paths:
+                          description: The first 16 paths of the route. Absent if
+                            the route matches every path.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    type: array
                 type: object
               instances:
                 description: How many instances have loaded the published revision.

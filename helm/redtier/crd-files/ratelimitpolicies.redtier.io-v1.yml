@@ -113,6 +113,167 @@ spec:
                     - LocalShare
                     type: string
                 type: object
+              gateway:
+                description: The gateway in front of the targeted routes. Required
+                  if targetRefs has an HTTPRoute, GRPCRoute, Gateway or Ingress, and
+                  not allowed otherwise.
+                properties:
+                  networks:
+                    description: 'Networks in CIDR notation from which a gateway may
+                      call the rate limit service. Use this field for a gateway on
+                      the host network, which a NetworkPolicy cannot select by labels.
+                      Default: none.'
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 32
+                    minItems: 1
+                    type: array
+                    x-kubernetes-validations:
+                    - message: use CIDR notation for each network, such as 10.0.0.0/24
+                      rule: self.all(r, r.matches('^[0-9a-fA-F.:]+/[0-9]{1,3}$'))
+                  pods:
+                    description: The gateway's pods. The NetworkPolicy of the rate
+                      limit service allows checks only from the pods and networks
+                      that the policies of this namespace name.
+                    items:
+                      properties:
+                        namespace:
+                          description: Namespace in which the gateway's pods run,
+                            for example traefik.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        selector:
+                          description: 'Label selector for the gateway''s pods, for
+                            example {matchLabels: {app.kubernetes.io/name: traefik}}.
+                            Default: all pods of the namespace.'
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                          type: object
+                      required:
+                      - namespace
+                      type: object
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                  replicas:
+                    description: 'Number of pods of the rate limit service. The policies
+                      of a namespace share one service, and the highest number applies.
+                      Default: 2.'
+                    maximum: 64.0
+                    minimum: 1.0
+                    type: integer
+                  resources:
+                    description: 'CPU and memory requests and limits of each pod of
+                      the rate limit service. If several policies of a namespace set
+                      this field, the oldest policy decides. Default: the same as
+                      for a sidecar.'
+                    properties:
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        description: 'Maximum resources that the container can use,
+                          by resource name, for example memory: 1Gi.'
+                        maxProperties: 16
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'each value must be a quantity, for example cpu:
+                            500m or memory: 1Gi'
+                          rule: self.all(r, type(self[r]) == int || (type(self[r])
+                            == string && isQuantity(self[r])))
+                        - message: 'resource names are cpu and memory, in lower case,
+                            for example memory: 1Gi'
+                          rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
+                            || r.startsWith('hugepages-') || r.contains('/'))
+                        - message: 'memory is in bytes, and m means a thousandth;
+                            use at least 1Mi, for example memory: 512Mi'
+                          rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
+                            || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
+                        - message: 'cpu is in cores, from 0 to less than 100; for
+                            half a core, set cpu: 500m'
+                          rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
+                            || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        description: 'Resources reserved for the container, by resource
+                          name, for example cpu: 500m.'
+                        maxProperties: 16
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'each value must be a quantity, for example cpu:
+                            500m or memory: 1Gi'
+                          rule: self.all(r, type(self[r]) == int || (type(self[r])
+                            == string && isQuantity(self[r])))
+                        - message: 'resource names are cpu and memory, in lower case,
+                            for example memory: 1Gi'
+                          rule: self.all(r, r in ['cpu', 'memory', 'ephemeral-storage']
+                            || r.startsWith('hugepages-') || r.contains('/'))
+                        - message: 'memory is in bytes, and m means a thousandth;
+                            use at least 1Mi, for example memory: 512Mi'
+                          rule: '!(''memory'' in self) || !isQuantity(string(self[''memory'']))
+                            || sign(quantity(string(self[''memory'']))) == 0 || !quantity(string(self[''memory''])).isLessThan(quantity(''1Mi''))'
+                        - message: 'cpu is in cores, from 0 to less than 100; for
+                            half a core, set cpu: 500m'
+                          rule: '!(''cpu'' in self) || !isQuantity(string(self[''cpu'']))
+                            || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
+                    type: object
+                  serviceMesh:
+                    description: 'The service mesh that the pods of the rate limit
+                      service join: Excluded, Istio, IstioAmbient or Linkerd. If several
+                      policies of a namespace set this field, the oldest policy decides.
+                      Default: Excluded.'
+                    enum:
+                    - Excluded
+                    - Istio
+                    - IstioAmbient
+                    - Linkerd
+                    type: string
+                  trustedProxies:
+                    description: 'Networks in CIDR notation of the load balancers
+                      and proxies in front of the gateway. The client is the last
+                      address in X-Forwarded-For that is outside these networks. Default:
+                      none, so the client is the address that connected to the gateway.'
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-validations:
+                    - message: use CIDR notation for each network, such as 10.0.0.0/24
+                      rule: self.all(r, r.matches('^[0-9a-fA-F.:]+/[0-9]{1,3}$'))
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .pods
+                  message: 'no gateway could call the rate limit service; set pods,
+                    for example [{namespace: traefik}], or set networks for a gateway
+                    on the host network'
+                  reason: FieldValueRequired
+                  rule: has(self.pods) || has(self.networks)
               limits:
                 additionalProperties:
                   properties:
@@ -430,15 +591,17 @@ spec:
                   in Shadow mode. Default: false.'
                 type: boolean
               targetRefs:
-                description: The workloads that the policy applies to, in the namespace
-                  of the policy.
+                description: The workloads and routes that the policy applies to,
+                  in the namespace of the policy.
                 items:
                   properties:
                     group:
                       default: apps
-                      description: 'API group of the workload, for example argoproj.io
-                        for a Rollout. Any group other than apps requires a selector.
-                        Default: apps.'
+                      description: 'API group of the target: gateway.networking.k8s.io
+                        for an HTTPRoute, GRPCRoute or Gateway, networking.k8s.io
+                        for an Ingress, or for example argoproj.io for a Rollout.
+                        A workload outside the group apps requires a selector. Default:
+                        apps.'
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -446,14 +609,15 @@ spec:
                           apps
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     kind:
-                      description: 'Kind of the workload: Deployment, StatefulSet
-                        or DaemonSet. With another group, any kind that has pods,
-                        for example Rollout.'
+                      description: 'Kind of the target: Deployment, StatefulSet or
+                        DaemonSet. With another group, any kind that has pods, for
+                        example Rollout. A RateLimitPolicy can also target an HTTPRoute,
+                        GRPCRoute, Gateway or Ingress.'
                       maxLength: 63
                       pattern: ^[A-Z][A-Za-z0-9]*$
                       type: string
                     name:
-                      description: Name of the workload, in the policy's namespace.
+                      description: Name of the target, in the policy's namespace.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -463,7 +627,7 @@ spec:
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     selector:
                       description: Label selector for the workload's pods, as in the
-                        workload's spec.selector. Only for kinds outside the group
+                        workload's spec.selector. Only for workloads outside the group
                         apps. The policy takes effect when a matching pod exists.
                       properties:
                         matchExpressions:
@@ -492,20 +656,31 @@ spec:
                   - fieldPath: .kind
                     message: in group apps, only a Deployment, StatefulSet or DaemonSet
                       can be selected; for another kind, set its group and a pod selector
-                    messageExpression: '''a policy cannot select a '' + self.kind
-                      + '' of group apps; set kind: Deployment, StatefulSet or DaemonSet,
-                      or set the group of that kind and a pod selector'''
+                    messageExpression: 'self.kind in [''HTTPRoute'', ''GRPCRoute'',
+                      ''Gateway'', ''Ingress''] ? ''the kind '' + self.kind + '' is
+                      not in the default group apps; set group: '' + (self.kind ==
+                      ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io'' :
+                      ''a policy cannot select a '' + self.kind + '' of group apps;
+                      set kind: Deployment, StatefulSet or DaemonSet, or set the group
+                      of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
                     message: a kind outside the group apps requires a pod selector;
                       set selector
-                    messageExpression: '''a '' + self.kind + '' outside the group
-                      apps requires a pod selector; set selector: {matchLabels: {app:
-                      '' + self.name + ''}}'' + (self.kind in [''Deployment'', ''StatefulSet'',
-                      ''DaemonSet''] ? '', or remove the group'' : '''')'
+                    messageExpression: 'self.kind in [''HTTPRoute'', ''GRPCRoute'',
+                      ''Gateway'', ''Ingress''] ? ''for a route, set group: '' + (self.kind
+                      == ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io;
+                      a workload of another group requires a pod selector'' : ''a
+                      '' + self.kind + '' outside the group apps requires a pod selector;
+                      set selector: {matchLabels: {app: '' + self.name + ''}}'' +
+                      (self.kind in [''Deployment'', ''StatefulSet'', ''DaemonSet'']
+                      ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
-                    rule: self.group == 'apps' || has(self.selector)
+                    rule: self.group == 'apps' || has(self.selector) || (self.group
+                      == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute',
+                      'GRPCRoute', 'Gateway']) || (self.group == 'networking.k8s.io'
+                      && self.kind == 'Ingress')
                   - fieldPath: .selector
                     message: selector applies only to kinds outside the group apps;
                       remove selector, or set the group of the kind
@@ -531,6 +706,23 @@ spec:
             - limits
             - targetRefs
             type: object
+            x-kubernetes-validations:
+            - fieldPath: .gateway
+              message: 'a policy that targets a route must name the gateway that may
+                call the rate limit service; set for example gateway: {pods: [{namespace:
+                traefik}]}'
+              reason: FieldValueRequired
+              rule: has(self.gateway) || !has(self.targetRefs) || !self.targetRefs.exists(t,
+                (!has(t.selector) && ((t.group == 'gateway.networking.k8s.io' && t.kind
+                in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (t.group == 'networking.k8s.io'
+                && t.kind == 'Ingress'))))
+            - fieldPath: .gateway
+              message: gateway applies only to routes; remove gateway, or add an HTTPRoute,
+                GRPCRoute, Gateway or Ingress without a selector to targetRefs
+              rule: '!has(self.gateway) || !has(self.targetRefs) || self.targetRefs.exists(t,
+                (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io'' &&
+                t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
+                == ''networking.k8s.io'' && t.kind == ''Ingress''))))'
           status:
             description: The state of the RateLimitPolicy, as last observed by the
               operator.
@@ -679,6 +871,47 @@ spec:
                     description: Time of the purge. Instances stop serving the purged
                       values within one second.
                     type: string
+                type: object
+              gateway:
+                description: The address of the rate limit service that gateways call.
+                  Only for a RateLimitPolicy that targets routes.
+                properties:
+                  grpcPort:
+                    description: Port of the gRPC service envoy.service.ratelimit.v3.
+                    type: integer
+                  host:
+                    description: Host name of the rate limit service, for example
+                      redtier-ratelimit.shop.svc.
+                    type: string
+                  httpPort:
+                    description: Port of the HTTP check, for Traefik, nginx, Caddy
+                      and Envoy's ext_authz.
+                    type: integer
+                  routes:
+                    description: The targeted routes for which the policy is in effect.
+                    items:
+                      properties:
+                        hosts:
+                          description: The first 16 host names of the route. Absent
+                            if the route matches every host.
+                          items:
+                            type: string
+                          type: array
+                        kind:
+                          description: 'Kind of the route: HTTPRoute, GRPCRoute, Gateway
+                            or Ingress.'
+                          type: string
+                        name:
+                          description: Name of the route.
+                          type: string
+                        paths:
+                          description: The first 16 paths of the route. Absent if
+                            the route matches every path.
+                          items:
+                            type: string
+                          type: array
+                      type: object
+                    type: array
                 type: object
               instances:
                 description: How many instances have loaded the published revision.

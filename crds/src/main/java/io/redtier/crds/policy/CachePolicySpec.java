@@ -31,6 +31,9 @@ public class CachePolicySpec {
     @JsonPropertyDescription("The workloads that the policy applies to, in the namespace of the policy.")
     @Required
     @Size(min = 1, max = 16)
+    @ValidationRule(
+            value = "!self.exists(t, " + RouteKind.T_IS_ROUTE + ")",
+            message = "only a RateLimitPolicy can target a route or a Gateway; target the workload behind the route")
     private List<TargetRef> targetRefs;
 
     @JsonPropertyDescription(

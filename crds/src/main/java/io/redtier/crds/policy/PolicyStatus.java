@@ -28,6 +28,10 @@ public class PolicyStatus {
     @JsonPropertyDescription("The published policy document of each workload that this policy selects.")
     private List<PublishedDocument> documents;
 
+    @JsonPropertyDescription(
+            "The address of the rate limit service that gateways call. Only for a RateLimitPolicy that targets routes.")
+    private GatewayStatus gateway;
+
     @JsonPropertyDescription("How many instances have loaded the published revision.")
     private InstancesStatus instances;
 

@@ -15,6 +15,19 @@ import lombok.Data;
 
 /** What rate limits the selected workloads have. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+        value = "has(self.gateway) || !has(self.targetRefs) || !self.targetRefs.exists(t, " + RouteKind.T_IS_ROUTE
+                + ")",
+        message = "a policy that targets a route must name the gateway that may call the rate limit service; set for "
+                + "example gateway: {pods: [{namespace: traefik}]}",
+        fieldPath = ".gateway",
+        reason = "FieldValueRequired")
+@ValidationRule(
+        value = "!has(self.gateway) || !has(self.targetRefs) || self.targetRefs.exists(t, " + RouteKind.T_IS_ROUTE
+                + ")",
+        message = "gateway applies only to routes; remove gateway, or add an HTTPRoute, GRPCRoute, Gateway or Ingress "
+                + "without a selector to targetRefs",
+        fieldPath = ".gateway")
 @SchemaCustomizer(value = MapLists.class, input = "targetRefs[group,kind,name]")
 @Data
 public class RateLimitPolicySpec {
@@ -23,10 +36,15 @@ public class RateLimitPolicySpec {
     @Required
     private ClusterRef clusterRef;
 
-    @JsonPropertyDescription("The workloads that the policy applies to, in the namespace of the policy.")
+    @JsonPropertyDescription("The workloads and routes that the policy applies to, in the namespace of the policy.")
     @Required
     @Size(min = 1, max = 16)
     private List<TargetRef> targetRefs;
+
+    @JsonPropertyDescription(
+            "The gateway in front of the targeted routes. Required if targetRefs has an HTTPRoute, GRPCRoute, Gateway "
+                    + "or Ingress, and not allowed otherwise.")
+    private GatewaySpec gateway;
 
     @JsonPropertyDescription("Settings that apply to all limits.")
     @Default("{}")

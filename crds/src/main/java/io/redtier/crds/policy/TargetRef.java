@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.redtier.crds.Names;
 import lombok.Data;
 
-/** One workload in the namespace of the policy (policy attachment as in Gateway API). Every property is explained, with unit and default, by its description. */
+/** One workload or route in the namespace of the policy (policy attachment as in Gateway API). Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet', 'DaemonSet']",
@@ -19,16 +19,21 @@ import lombok.Data;
                 "in group apps, only a Deployment, StatefulSet or DaemonSet can be selected; for another kind, set its "
                         + "group and a pod selector",
         messageExpression =
-                "'a policy cannot select a ' + self.kind + ' of group apps; set kind: Deployment, StatefulSet or "
+                "self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway', 'Ingress'] ? 'the kind ' + self.kind + ' is not in the "
+                        + "default group apps; set group: ' + (self.kind == 'Ingress' ? '' : 'gateway.') + 'networking.k8s.io' : "
+                        + "'a policy cannot select a ' + self.kind + ' of group apps; set kind: Deployment, StatefulSet or "
                         + "DaemonSet, or set the group of that kind and a pod selector'",
         fieldPath = ".kind")
 @ValidationRule(
-        value = "self.group == 'apps' || has(self.selector)",
+        value = "self.group == 'apps' || has(self.selector)"
+                + " || (self.group == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway'])"
+                + " || (self.group == 'networking.k8s.io' && self.kind == 'Ingress')",
         message = "a kind outside the group apps requires a pod selector; set selector",
-        messageExpression =
-                "'a ' + self.kind + ' outside the group apps requires a pod selector; set selector: {matchLabels: {app: '"
-                        + " + self.name + '}}' + (self.kind in ['Deployment', 'StatefulSet', 'DaemonSet'] ? ', or remove the group'"
-                        + " : '')",
+        messageExpression = "self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway', 'Ingress'] ? 'for a route, set group: '"
+                + " + (self.kind == 'Ingress' ? '' : 'gateway.') + 'networking.k8s.io; a workload of another group requires a pod selector' : "
+                + "'a ' + self.kind + ' outside the group apps requires a pod selector; set selector: {matchLabels: {app: '"
+                + " + self.name + '}}' + (self.kind in ['Deployment', 'StatefulSet', 'DaemonSet'] ? ', or remove the group'"
+                + " : '')",
         fieldPath = ".selector",
         reason = "FieldValueRequired")
 @ValidationRule(
@@ -47,29 +52,30 @@ import lombok.Data;
 public class TargetRef {
 
     @JsonPropertyDescription(
-            "API group of the workload, for example argoproj.io for a Rollout. Any group other than apps requires a "
-                    + "selector. Default: apps.")
+            "API group of the target: gateway.networking.k8s.io for an HTTPRoute, GRPCRoute or Gateway, networking.k8s.io "
+                    + "for an Ingress, or for example argoproj.io for a Rollout. A workload outside the group apps requires "
+                    + "a selector. Default: apps.")
     @Default("apps")
     @Size(max = 63)
     @ValidationRule(value = Names.ALONE, message = Names.GROUP_MESSAGE)
     private String group;
 
     @JsonPropertyDescription(
-            "Kind of the workload: Deployment, StatefulSet or DaemonSet. With another group, any kind that has pods, "
-                    + "for example Rollout.")
+            "Kind of the target: Deployment, StatefulSet or DaemonSet. With another group, any kind that has pods, "
+                    + "for example Rollout. A RateLimitPolicy can also target an HTTPRoute, GRPCRoute, Gateway or Ingress.")
     @Required
     @Size(max = 63)
     @Pattern("^[A-Z][A-Za-z0-9]*$")
     private String kind;
 
-    @JsonPropertyDescription("Name of the workload, in the policy's namespace.")
+    @JsonPropertyDescription("Name of the target, in the policy's namespace.")
     @Required
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String name;
 
     @JsonPropertyDescription(
-            "Label selector for the workload's pods, as in the workload's spec.selector. Only for kinds outside the "
+            "Label selector for the workload's pods, as in the workload's spec.selector. Only for workloads outside the "
                     + "group apps. The policy takes effect when a matching pod exists.")
     private LabelSelector selector;
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  * The schema of {@code resources}: requests and limits. The type behind it also knows claims, which need fields in the
  * pod that a RedisCluster does not have.
  */
-class ResourcesSchema {
+public class ResourcesSchema {
 
     private static final String QUANTITIES =
             "self.all(r, type(self[r]) == int || (type(self[r]) == string && isQuantity(self[r])))";
