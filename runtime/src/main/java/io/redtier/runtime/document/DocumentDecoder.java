@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
 final class DocumentDecoder {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final String NAME_RULE = "use at most 63 letters, digits, '-', '_' and '.'";
+    /** See {@link GatewayEntry#qualifiedLimit}. */
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("([a-z0-9.-]{1,253}/)?" + NAME.pattern());
+
     private static final Pattern CLUSTER_NAME = Pattern.compile("[^/]+/[^/]+");
     private static final Pattern ENDPOINT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:\\s\\[\\]]+):([0-9]{1,5})");
     private static final Pattern KEY_PREFIX = Pattern.compile("[^{}*?\\[\\]\\\\\\s]+");
@@ -58,6 +61,7 @@ final class DocumentDecoder {
         Map<String, ClusterEntry> clusters =
                 root.entries("clusters", CLUSTER_NAME, "use <namespace>/<name>", (name, node) -> cluster(node));
         clusterNames = clusters.keySet();
+        GatewayEntry gateway = root.has("gateway") ? GatewayDecoder.gateway(root.object("gateway")) : null;
         return new PolicyDocument(
                 (int) schemaVersion,
                 generation,
@@ -71,7 +75,8 @@ final class DocumentDecoder {
                         (name, node) -> CacheDecoder.cache(node, clusterOf(node), keyPrefix(node))),
                 root.entries("locks", NAME, NAME_RULE, (name, node) -> lock(node)),
                 root.entries("queues", NAME, NAME_RULE, (name, node) -> queue(node)),
-                root.entries("limits", NAME, NAME_RULE, (name, node) -> limit(node)));
+                root.entries("limits", gateway == null ? NAME : QUALIFIED_NAME, NAME_RULE, (name, node) -> limit(node)),
+                gateway);
     }
 
     private static Workload workload(DocumentNode node) {

@@ -27,6 +27,7 @@ import java.util.Set;
  *                         as one; a few of them
  * @param notCached by cache, why a result was recently not cached: a value that cannot be stored whole, or a key without
  *                  a stable identity
+ * @param gateway the calls that a rate-limit service has received; null for any other instance
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record InstanceReport(
@@ -38,7 +39,8 @@ public record InstanceReport(
         Map<String, LimitCounts> limits,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> unfinished,
         List<String> untrustedProxies,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notCached) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notCached,
+        GatewayCalls gateway) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -49,6 +51,20 @@ public record InstanceReport(
         unfinished = unfinished == null ? Set.of() : Set.copyOf(unfinished);
         untrustedProxies = untrustedProxies == null ? List.of() : List.copyOf(untrustedProxies);
         notCached = notCached == null ? Map.of() : Map.copyOf(notCached);
+    }
+
+    /** Creates the report of an instance that is not a rate-limit service. */
+    public InstanceReport(
+            String instance,
+            long generation,
+            String revision,
+            String error,
+            Map<String, CacheCounts> caches,
+            Map<String, LimitCounts> limits,
+            Set<String> unfinished,
+            List<String> untrustedProxies,
+            Map<String, String> notCached) {
+        this(instance, generation, revision, error, caches, limits, unfinished, untrustedProxies, notCached, null);
     }
 
     /** Creates the report of an instance that caches all its results. */

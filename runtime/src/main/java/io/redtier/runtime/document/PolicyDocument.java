@@ -1,5 +1,6 @@
 package io.redtier.runtime.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * @param locks         locks by name
  * @param queues        queues by name
  * @param limits        rate limits by name
+ * @param gateway       the routes of a rate-limit service; null in the document of any other workload
  */
 public record PolicyDocument(
         int schemaVersion,
@@ -27,7 +29,8 @@ public record PolicyDocument(
         Map<String, CacheEntry> caches,
         Map<String, LockEntry> locks,
         Map<String, QueueEntry> queues,
-        Map<String, LimitEntry> limits) {
+        Map<String, LimitEntry> limits,
+        @JsonInclude(JsonInclude.Include.NON_NULL) GatewayEntry gateway) {
 
     /** The only schema version there is. */
     public static final int SCHEMA_VERSION = 1;
@@ -44,6 +47,20 @@ public record PolicyDocument(
         locks = sorted(locks);
         queues = sorted(queues);
         limits = sorted(limits);
+    }
+
+    /** Creates a document without routes. */
+    public PolicyDocument(
+            int schemaVersion,
+            long generation,
+            String revision,
+            Workload workload,
+            Map<String, ClusterEntry> clusters,
+            Map<String, CacheEntry> caches,
+            Map<String, LockEntry> locks,
+            Map<String, QueueEntry> queues,
+            Map<String, LimitEntry> limits) {
+        this(schemaVersion, generation, revision, workload, clusters, caches, locks, queues, limits, null);
     }
 
     /**
@@ -67,20 +84,27 @@ public record PolicyDocument(
 
     /** The same with other queues; its revision is computed from its content. */
     public PolicyDocument withQueues(Map<String, QueueEntry> newQueues) {
-        PolicyDocument unnamed =
-                new PolicyDocument(schemaVersion, generation, "", workload, clusters, caches, locks, newQueues, limits);
+        PolicyDocument unnamed = new PolicyDocument(
+                schemaVersion, generation, "", workload, clusters, caches, locks, newQueues, limits, gateway);
+        return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
+    }
+
+    /** Returns this document with other routes, and with the revision of the new content. */
+    public PolicyDocument withGateway(GatewayEntry newGateway) {
+        PolicyDocument unnamed = new PolicyDocument(
+                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, newGateway);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
     /** The same content under another generation. */
     public PolicyDocument withGeneration(long newGeneration) {
         return new PolicyDocument(
-                schemaVersion, newGeneration, revision, workload, clusters, caches, locks, queues, limits);
+                schemaVersion, newGeneration, revision, workload, clusters, caches, locks, queues, limits, gateway);
     }
 
     PolicyDocument withRevision(String newRevision) {
         return new PolicyDocument(
-                schemaVersion, generation, newRevision, workload, clusters, caches, locks, queues, limits);
+                schemaVersion, generation, newRevision, workload, clusters, caches, locks, queues, limits, gateway);
     }
 
     private static <V> Map<String, V> sorted(Map<String, V> entries) {

@@ -1,5 +1,6 @@
 package io.redtier.runtime.policy;
 
+import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
@@ -14,6 +15,7 @@ public final class InstanceReports {
     private final RecentCounts counts;
     private volatile Supplier<List<String>> untrustedProxies = List::of;
     private volatile Supplier<Map<String, String>> notCached = Map::of;
+    private volatile Supplier<GatewayCalls> gatewayCalls = () -> null;
 
     /** @param counts what the instance did in the last minute */
     InstanceReports(String instanceName, RecentCounts counts) {
@@ -30,6 +32,11 @@ public final class InstanceReports {
         notCached = source;
     }
 
+    /** Sets the source of {@link InstanceReport#gateway}; it must not block. */
+    public void gatewayCalls(Supplier<GatewayCalls> source) {
+        gatewayCalls = source;
+    }
+
     /**
      * @param document   in force; null if there is none
      * @param unfinished key prefixes of work that can end only in the Redis that gets the report
@@ -44,6 +51,7 @@ public final class InstanceReports {
                 counts.limits(),
                 unfinished,
                 untrustedProxies.get(),
-                notCached.get());
+                notCached.get(),
+                gatewayCalls.get());
     }
 }
