@@ -27,6 +27,7 @@ public final class RequestAttributes {
     private final UnaryOperator<String> otherHeaders;
     private final UnaryOperator<String> otherQuery;
     private final boolean preflight;
+    private final boolean fromTrustedProxy;
 
     private RequestAttributes(Builder builder) {
         this.method = builder.method;
@@ -38,6 +39,7 @@ public final class RequestAttributes {
         this.otherHeaders = builder.otherHeaders;
         this.otherQuery = builder.otherQuery;
         this.preflight = builder.preflight;
+        this.fromTrustedProxy = builder.fromTrustedProxy;
     }
 
     /** Starts a request. */
@@ -82,6 +84,11 @@ public final class RequestAttributes {
         return preflight;
     }
 
+    /** Returns whether a trusted proxy sent the request, so that the headers which the proxy sets can be believed. */
+    public boolean isFromTrustedProxy() {
+        return fromTrustedProxy;
+    }
+
     /** Collects attributes; null stands for an empty text. Not thread-safe. */
     public static final class Builder {
         private String method = "";
@@ -94,6 +101,7 @@ public final class RequestAttributes {
         private UnaryOperator<String> otherHeaders = name -> "";
         private UnaryOperator<String> otherQuery = name -> "";
         private boolean preflight;
+        private boolean fromTrustedProxy;
 
         private Builder() {}
 
@@ -154,6 +162,12 @@ public final class RequestAttributes {
          */
         public Builder preflight(boolean value) {
             preflight = value;
+            return this;
+        }
+
+        /** Sets whether the direct peer of the connection is a trusted proxy. The default is false. */
+        public Builder fromTrustedProxy(boolean value) {
+            fromTrustedProxy = value;
             return this;
         }
 

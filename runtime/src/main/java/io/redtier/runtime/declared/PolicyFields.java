@@ -29,8 +29,9 @@ public final class PolicyFields {
             QueueEntry.class,
             "limits",
             LimitEntry.class);
-    /** Set by the operator, or read only by the sidecar. */
-    private static final Set<String> NOT_DECLARABLE = Set.of("cluster", "policy", "http");
+    /** Set by the operator, read only by the sidecar, or dependent on the token issuers of a RateLimitPolicy. */
+    private static final Set<String> NOT_DECLARABLE =
+            Set.of("cluster", "policy", "http", "jwt", "claims", "authenticated");
 
     /**
      * One field.

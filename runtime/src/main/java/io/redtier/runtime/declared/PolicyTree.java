@@ -79,8 +79,8 @@ final class PolicyTree {
         ObjectNode element = (ObjectNode) list.get(index);
         RecordComponent[] components = field.type().getRecordComponents();
         if (part == null) {
-            // The short form, such as Header:X-User-Id.
-            String[] values = value.split(":", components.length);
+            // The short form, such as Header:X-User-Id. Its second value may contain colons.
+            String[] values = value.split(":", 2);
             for (int i = 0; i < values.length; i++) {
                 element.set(components[i].getName(), PolicyFields.value(components[i].getType(), values[i]));
             }

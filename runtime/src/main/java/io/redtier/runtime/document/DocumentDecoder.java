@@ -75,8 +75,20 @@ final class DocumentDecoder {
                         (name, node) -> CacheDecoder.cache(node, clusterOf(node), keyPrefix(node))),
                 root.entries("locks", NAME, NAME_RULE, (name, node) -> lock(node)),
                 root.entries("queues", NAME, NAME_RULE, (name, node) -> queue(node)),
-                root.entries("limits", gateway == null ? NAME : QUALIFIED_NAME, NAME_RULE, (name, node) -> limit(node)),
+                limits(root, gateway == null ? NAME : QUALIFIED_NAME),
                 gateway);
+    }
+
+    /** An extended limit replaces its placeholder, unless it requires a feature of a later version. */
+    private Map<String, LimitEntry> limits(DocumentNode root, Pattern names) {
+        Map<String, LimitEntry> limits = root.entries("limits", names, NAME_RULE, (name, node) -> limit(node));
+        root.entries(ExtendedLimits.SECTION, names, NAME_RULE, (name, node) -> node)
+                .forEach((name, node) -> {
+                    if (Features.SUPPORTED.containsAll(node.texts(ExtendedLimits.REQUIRES))) {
+                        limits.put(name, limit(node));
+                    }
+                });
+        return limits;
     }
 
     private static Workload workload(DocumentNode node) {
@@ -157,7 +169,7 @@ final class DocumentDecoder {
             node.error("key", "is empty; list at least one entry, such as [{\"from\": \"ClientIp\"}]");
         }
         DocumentNode response = node.object("response");
-        return new LimitEntry(
+        LimitEntry limit = new LimitEntry(
                 clusterOf(node),
                 node.optionalText("policy", ""),
                 keyPrefix(node),
@@ -170,7 +182,12 @@ final class DocumentDecoder {
                 new Response(
                         (int) response.integer("status", 429L, 400, 599),
                         response.constant("headers", Response.Headers.class, Response.Headers.Draft)),
-                node.constant("onRedisFailure", LimitEntry.OnRedisFailure.class, LimitEntry.OnRedisFailure.Allow));
+                node.constant("onRedisFailure", LimitEntry.OnRedisFailure.class, LimitEntry.OnRedisFailure.Allow),
+                JwtDecoder.of(node));
+        if (limit.usesToken() && limit.jwt() == null) {
+            node.error("jwt", "is missing; a limit that uses a token needs jwt.issuers");
+        }
+        return limit.usesToken() ? limit : limit.withJwt(null);
     }
 
     private String clusterOf(DocumentNode node) {

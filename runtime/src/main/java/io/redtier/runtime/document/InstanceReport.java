@@ -28,6 +28,7 @@ import java.util.Set;
  * @param notCached by cache, why a result was recently not cached: a value that cannot be stored whole, or a key without
  *                  a stable identity
  * @param gateway the calls that a rate-limit service has received; null for any other instance
+ * @param features the {@link Features} that the instance supports; versions before 0.3.0 report none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record InstanceReport(
@@ -40,7 +41,8 @@ public record InstanceReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> unfinished,
         List<String> untrustedProxies,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notCached,
-        GatewayCalls gateway) {
+        GatewayCalls gateway,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> features) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -51,6 +53,33 @@ public record InstanceReport(
         unfinished = unfinished == null ? Set.of() : Set.copyOf(unfinished);
         untrustedProxies = untrustedProxies == null ? List.of() : List.copyOf(untrustedProxies);
         notCached = notCached == null ? Map.of() : Map.copyOf(notCached);
+        features = features == null ? Set.of() : Set.copyOf(features);
+    }
+
+    /** Creates the report of an instance that supports none of the {@link Features}. */
+    public InstanceReport(
+            String instance,
+            long generation,
+            String revision,
+            String error,
+            Map<String, CacheCounts> caches,
+            Map<String, LimitCounts> limits,
+            Set<String> unfinished,
+            List<String> untrustedProxies,
+            Map<String, String> notCached,
+            GatewayCalls gateway) {
+        this(
+                instance,
+                generation,
+                revision,
+                error,
+                caches,
+                limits,
+                unfinished,
+                untrustedProxies,
+                notCached,
+                gateway,
+                Set.of());
     }
 
     /** Creates the report of an instance that is not a rate-limit service. */

@@ -1,6 +1,7 @@
 package io.redtier.runtime.document;
 
 import io.redtier.runtime.document.LimitEntry.Algorithm;
+import io.redtier.runtime.document.LimitEntry.ClaimMatch;
 import io.redtier.runtime.document.LimitEntry.HeaderMatch;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
@@ -74,7 +75,10 @@ final class LimitDecoder {
         KeyPart.Source from = node.constant("from", KeyPart.Source.class, null);
         boolean named =
                 from == KeyPart.Source.Header || from == KeyPart.Source.Query || from == KeyPart.Source.Constant;
-        return new KeyPart(from, named ? node.text("name", "X-User-Id") : node.optionalText("name", null));
+        String name = from == KeyPart.Source.Claim
+                ? node.text("name", "sub")
+                : named ? node.text("name", "X-User-Id") : node.optionalText("name", null);
+        return new KeyPart(from, name, node.bool("secret", false));
     }
 
     static When when(DocumentNode node) {
@@ -95,7 +99,11 @@ final class LimitDecoder {
                         "headers",
                         header -> new HeaderMatch(header.text("name", "X-Plan"), header.optionalText("value", null))),
                 networks(node, "clientCidrs"),
-                networks(node, "notClientCidrs"));
+                networks(node, "notClientCidrs"),
+                node.objects(
+                        "claims",
+                        claim -> new ClaimMatch(claim.text("name", "plan"), claim.optionalText("value", null))),
+                node.has("authenticated") ? (Boolean) node.bool("authenticated", true) : null);
     }
 
     private static List<Network> networks(DocumentNode node, String field) {

@@ -3,6 +3,8 @@ package io.redtier.runtime.document;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * One rate limit of the policy document.
@@ -18,6 +20,7 @@ import java.util.List;
  * @param cost           what one request costs; 1 or more
  * @param response       what a rejected request is answered
  * @param onRedisFailure what is decided while Redis is unreachable
+ * @param jwt            how tokens are verified; null if the limit uses none
  */
 public record LimitEntry(
         String cluster,
@@ -30,10 +33,46 @@ public record LimitEntry(
         When when,
         long cost,
         Response response,
-        OnRedisFailure onRedisFailure) {
+        OnRedisFailure onRedisFailure,
+        @JsonInclude(JsonInclude.Include.NON_NULL) JwtEntry jwt) {
 
     public LimitEntry {
         key = List.copyOf(key);
+    }
+
+    /** Creates a limit that uses none of the fields that were added after version 0.2.0. */
+    public LimitEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            Mode mode,
+            Algorithm algorithm,
+            Rate rate,
+            List<KeyPart> key,
+            When when,
+            long cost,
+            Response response,
+            OnRedisFailure onRedisFailure) {
+        this(cluster, policy, keyPrefix, mode, algorithm, rate, key, when, cost, response, onRedisFailure, null);
+    }
+
+    /** Returns the same limit with other token settings. */
+    public LimitEntry withJwt(JwtEntry other) {
+        return new LimitEntry(
+                cluster, policy, keyPrefix, mode, algorithm, rate, key, when, cost, response, onRedisFailure, other);
+    }
+
+    /** Returns whether the limit depends on the token of a request. */
+    public boolean usesToken() {
+        return when.authenticated() != null || !claimNames().isEmpty();
+    }
+
+    /** Returns the names of the claims that the limit reads. Other claims are dropped after verification. */
+    public Set<String> claimNames() {
+        Set<String> names = new TreeSet<>();
+        key.stream().filter(part -> part.from() == KeyPart.Source.Claim).forEach(part -> names.add(part.name()));
+        when.claims().forEach(claim -> names.add(claim.name()));
+        return names;
     }
 
     /** Whether the limit rejects. */
@@ -114,11 +153,18 @@ public record LimitEntry(
      * One part of the subject.
      *
      * @param from where the part comes from
-     * @param name header or query parameter; for Constant the constant; null otherwise
+     * @param name header, query parameter or claim; for Constant the constant; null otherwise
+     * @param secret whether the value is replaced by its hash
      */
     public record KeyPart(
             Source from,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String name) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String name,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secret) {
+        /** Creates a part that is not secret. */
+        public KeyPart(Source from, String name) {
+            this(from, name, false);
+        }
+
         /** Where a part of the subject comes from. */
         public enum Source {
             /** The client's address. */
@@ -132,7 +178,9 @@ public record LimitEntry(
             /** The authenticated user. */
             Principal,
             /** A fixed text: all requests count together. */
-            Constant
+            Constant,
+            /** A claim of the request's verified token. */
+            Claim
         }
     }
 
@@ -144,13 +192,17 @@ public record LimitEntry(
      * @param headers what the request's headers are, each of them; empty: whatever they are
      * @param clientCidrs networks, of which one holds the client; empty: all
      * @param notClientCidrs networks, of which none holds the client, or the client is not known
+     * @param claims claims that the verified token must all have; empty: the token does not matter
+     * @param authenticated whether the request must have a valid token, or must not; null: either
      */
     public record When(
             List<String> paths,
             List<String> methods,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeaderMatch> headers,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Network> clientCidrs,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Network> notClientCidrs) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Network> notClientCidrs,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClaimMatch> claims,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Boolean authenticated) {
         /** Matches every request. */
         public static final When ALWAYS = new When(List.of(), List.of());
 
@@ -160,6 +212,17 @@ public record LimitEntry(
             headers = List.copyOf(headers);
             clientCidrs = List.copyOf(clientCidrs);
             notClientCidrs = List.copyOf(notClientCidrs);
+            claims = List.copyOf(claims);
+        }
+
+        /** Creates conditions that do not depend on a token. */
+        public When(
+                List<String> paths,
+                List<String> methods,
+                List<HeaderMatch> headers,
+                List<Network> clientCidrs,
+                List<Network> notClientCidrs) {
+            this(paths, methods, headers, clientCidrs, notClientCidrs, List.of(), null);
         }
 
         /** Whatever the headers and the client are. */
@@ -175,6 +238,16 @@ public record LimitEntry(
      * @param value the whole of it; null: the request has the header, whatever it says
      */
     public record HeaderMatch(
+            String name,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String value) {}
+
+    /**
+     * A condition on a claim of the verified token.
+     *
+     * @param name  the claim
+     * @param value the claim's value, or an element of it if the claim is an array; null: any value
+     */
+    public record ClaimMatch(
             String name,
             @JsonInclude(JsonInclude.Include.NON_NULL) String value) {}
 

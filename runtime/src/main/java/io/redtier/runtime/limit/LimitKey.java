@@ -4,6 +4,7 @@ import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.identity.Identity;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -23,13 +24,20 @@ final class LimitKey {
      */
     static final String ABSENT = "-";
 
+    /** Precedes the client address of a request without the claim. An escaped value has only digits after a '%'. */
+    private static final String ANONYMOUS = "%anonymous:";
+
+    private static final String ISSUER = "%issuer:";
+
     private static final int MAX_LENGTH = 128;
 
     private LimitKey() {}
 
-    /** The subject to count, or empty if the request is none of this limit's. */
+    /** Returns the subject of a request without a token, or empty if the limit does not apply to the request. */
     static Optional<String> of(LimitEntry limit, RequestAttributes request) {
-        return of(limit, paths(limit), request, RequestPath.of(request));
+        return template(limit, paths(limit), request, RequestPath.of(request))
+                .filter(template -> matches(limit.when(), Identity.ANONYMOUS))
+                .map(template -> subject(limit, request, template, Identity.ANONYMOUS));
     }
 
     /** The patterns of a limit as {@link RequestPath} is compared with them. */
@@ -40,14 +48,30 @@ final class LimitKey {
     }
 
     /**
-     * The same for who has many limits.
+     * Returns the subject that a limit counts a request as.
      *
-     * @param paths of {@link #paths}
-     * @param asked that of the request
+     * @param template the result of {@link #template}
      */
-    static Optional<String> of(
-            LimitEntry limit, List<PathPattern> paths, RequestAttributes request, RequestPath asked) {
-        return template(limit, paths, request, asked).map(template -> bounded(joined(limit.key(), request, template)));
+    static String subject(LimitEntry limit, RequestAttributes request, String template, Identity identity) {
+        StringJoiner parts = new StringJoiner("|");
+        for (KeyPart part : limit.key()) {
+            parts.add(
+                    part.from() == KeyPart.Source.Claim
+                            ? claim(limit, part, request, identity)
+                            : written(part, value(part, request, template)));
+        }
+        return bounded(parts.toString());
+    }
+
+    /** Returns whether a token meets the conditions of a limit. {@link #template} checks all other conditions. */
+    static boolean matches(LimitEntry.When when, Identity identity) {
+        for (LimitEntry.ClaimMatch claim : when.claims()) {
+            List<String> values = identity.values(claim.name());
+            if (claim.value() == null ? values.isEmpty() : !values.contains(claim.value())) {
+                return false;
+            }
+        }
+        return when.authenticated() == null || when.authenticated() == identity.isVerified();
     }
 
     /**
@@ -78,12 +102,25 @@ final class LimitKey {
         return limit.rate().allowsNothing() || limit.when().methods().contains("OPTIONS");
     }
 
-    private static String joined(List<KeyPart> key, RequestAttributes request, String template) {
-        StringJoiner parts = new StringJoiner("|");
-        for (KeyPart part : key) {
-            parts.add(escape(value(part, request, template)));
+    private static String claim(LimitEntry limit, KeyPart part, RequestAttributes request, Identity identity) {
+        List<String> values = identity.values(part.name());
+        if (values.isEmpty()) {
+            String address = client(request.clientIp());
+            return ANONYMOUS + escape(address.isEmpty() ? ABSENT : address);
         }
-        return parts.toString();
+        String value = values.size() == 1 ? values.get(0) : String.join(",", values);
+        // Two issuers may give the same name to different users. The users of the first issuer keep short subjects.
+        String issuer = limit.jwt().issuers().get(0).issuer().equals(identity.issuer())
+                ? ""
+                : ISSUER + escape(identity.issuer());
+        return (part.secret() ? SecretValues.hash(value) : escape(value)) + issuer;
+    }
+
+    private static String written(KeyPart part, String value) {
+        if (value.isEmpty()) {
+            return ABSENT;
+        }
+        return part.secret() ? SecretValues.hash(value) : escape(value);
     }
 
     private static boolean matches(LimitEntry.HeaderMatch header, RequestAttributes request) {
@@ -120,16 +157,15 @@ final class LimitKey {
     }
 
     private static String value(KeyPart part, RequestAttributes request, String template) {
-        String value =
-                switch (part.from()) {
-                    case ClientIp -> client(request.clientIp());
-                    case Header -> request.header(part.name());
-                    case Query -> request.query(part.name());
-                    case PathTemplate -> template;
-                    case Principal -> request.principal();
-                    case Constant -> part.name();
-                };
-        return value.isEmpty() ? ABSENT : value;
+        return switch (part.from()) {
+            case ClientIp -> client(request.clientIp());
+            case Header -> request.header(part.name());
+            case Query -> request.query(part.name());
+            case PathTemplate -> template;
+            case Principal -> request.principal();
+            case Constant -> part.name();
+            case Claim -> throw new IllegalArgumentException("a claim is not an attribute of the request");
+        };
     }
 
     /** The owner of one IPv6 address has its whole /64 network, so these addresses count together. */

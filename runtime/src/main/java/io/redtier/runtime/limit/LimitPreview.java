@@ -3,7 +3,7 @@ package io.redtier.runtime.limit;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
-import java.util.ArrayList;
+import io.redtier.runtime.identity.Identity;
 import java.util.List;
 
 /**
@@ -17,13 +17,15 @@ import java.util.List;
 public record LimitPreview(String limit, LimitEntry policy, String subject, String redisKey) {
     /** All limits of a document that would count a request, by name. */
     public static List<LimitPreview> of(PolicyDocument document, RequestAttributes request) {
-        RequestPath path = RequestPath.of(request);
-        List<LimitPreview> all = new ArrayList<>();
-        document.limits().forEach((name, policy) -> {
-            PreparedLimit limit = new PreparedLimit(name, policy);
-            limit.subject(request, path)
-                    .ifPresent(subject -> all.add(new LimitPreview(name, policy, subject, limit.key(subject))));
-        });
-        return all;
+        List<PreparedLimit> limits = document.limits().entrySet().stream()
+                .map(limit -> new PreparedLimit(limit.getKey(), limit.getValue()))
+                .toList();
+        return RequestMatcher.calls(limits, request, RequestPath.of(request), limit -> Identity.ANONYMOUS).stream()
+                .map(call -> new LimitPreview(
+                        call.limit().name(),
+                        call.policy(),
+                        call.subject(),
+                        call.limit().key(call.subject())))
+                .toList();
     }
 }

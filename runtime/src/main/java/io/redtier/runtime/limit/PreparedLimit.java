@@ -3,11 +3,11 @@ package io.redtier.runtime.limit;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.identity.Identity;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.redis.ScriptMerge;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -46,9 +46,9 @@ final class PreparedLimit {
         return paths;
     }
 
-    /** The subject to count, or empty if the request is none of this limit's. */
-    Optional<String> subject(RequestAttributes request, RequestPath path) {
-        return LimitKey.of(policy, paths, request, path);
+    /** Returns the call that counts a request to which this limit applies. */
+    LimitCall call(String subject, RequestAttributes request, Identity identity) {
+        return new LimitCall(this, subject, policy.cost());
     }
 
     boolean matches(RequestAttributes request, RequestPath path) {

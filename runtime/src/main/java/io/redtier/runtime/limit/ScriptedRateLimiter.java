@@ -6,6 +6,7 @@ import io.redtier.runtime.LimitExplanation;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.identity.Identity;
 import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
@@ -187,14 +188,9 @@ public final class ScriptedRateLimiter implements RateLimiter {
     }
 
     List<LimitCall> matching(ActivePolicy active, RequestAttributes request) {
-        List<LimitCall> calls = new ArrayList<>();
         RequestPath path = RequestPath.of(request);
-        for (PreparedLimit limit : prepared.candidates(active, request, path)) {
-            limit.subject(request, path)
-                    .ifPresent(subject -> calls.add(
-                            new LimitCall(limit, subject, limit.policy().cost())));
-        }
-        return calls;
+        return RequestMatcher.calls(
+                prepared.candidates(active, request, path), request, path, limit -> Identity.ANONYMOUS);
     }
 
     LimitCall single(ActivePolicy active, String limit, String subject, long cost) {

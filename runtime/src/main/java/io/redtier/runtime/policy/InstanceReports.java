@@ -1,5 +1,6 @@
 package io.redtier.runtime.policy;
 
+import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
@@ -52,6 +53,7 @@ public final class InstanceReports {
                 unfinished,
                 untrustedProxies.get(),
                 notCached.get(),
-                gatewayCalls.get());
+                gatewayCalls.get(),
+                Features.SUPPORTED);
     }
 }

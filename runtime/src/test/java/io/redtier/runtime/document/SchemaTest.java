@@ -43,6 +43,9 @@ class SchemaTest {
     @Test
     void hasTheFieldsAndConstantsOfTheRecords() throws IOException {
         JsonNode schema = schema();
+        // The model has these limits in "limits".
+        assertThat(schema.withObject("/properties").remove(ExtendedLimits.SECTION))
+                .isNotNull();
         compare(PolicyDocument.class, schema);
         for (Map.Entry<Class<?>, String> definition : DEFINITIONS.entrySet()) {
             compare(definition.getKey(), schema.at(definition.getValue()));

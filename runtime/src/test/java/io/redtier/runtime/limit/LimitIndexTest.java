@@ -105,8 +105,7 @@ class LimitIndexTest {
         conditions.forEach(when -> limits.add(prepared("l" + limits.size(), when)));
         RequestPath asked = RequestPath.of(request);
         assertThat(new LimitIndex(limits)
-                        .candidates(request, asked).stream()
-                                .filter(limit -> limit.subject(request, asked).isPresent()))
+                        .candidates(request, asked).stream().filter(limit -> limit.matches(request, asked)))
                 .containsExactlyElementsOf(limits.stream()
                         .filter(limit -> LimitKey.of(limit.policy(), request).isPresent())
                         .toList());

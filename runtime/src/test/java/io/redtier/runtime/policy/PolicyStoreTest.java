@@ -6,6 +6,7 @@ import static io.redtier.runtime.testing.Documents.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -55,7 +56,18 @@ class PolicyStoreTest {
     @Test
     void reportsWhatIsInForceAndWhyTheNextDocumentIsNot() {
         assertThat(store.report(Set.of()))
-                .isEqualTo(new InstanceReport("catalog-0", 1, DOCUMENT.revision(), null, Map.of(), Map.of()));
+                .isEqualTo(new InstanceReport(
+                        "catalog-0",
+                        1,
+                        DOCUMENT.revision(),
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        Set.of(),
+                        List.of(),
+                        Map.of(),
+                        null,
+                        Features.SUPPORTED));
         store.offer("the test", DAMAGED);
         InstanceReport report = store.report(Set.of());
         assertThat(report.generation()).isEqualTo(1);

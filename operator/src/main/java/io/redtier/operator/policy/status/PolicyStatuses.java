@@ -178,7 +178,7 @@ public final class PolicyStatuses {
                     NOT_ACCEPTED,
                     "this policy is not in effect for " + nowhere + "; see the Accepted condition");
         }
-        return reported(since);
+        return OutdatedInstances.condition(policy.part(), since.keySet()).orElseGet(() -> reported(since));
     }
 
     private static StatusCondition reported(Map<PublishResult, EffectiveSince> publishResults) {

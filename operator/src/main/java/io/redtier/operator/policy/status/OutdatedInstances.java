@@ -1,0 +1,58 @@
+package io.redtier.operator.policy.status;
+
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.document.Features;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds the instances whose library or sidecar lacks a feature that a policy uses. Pure. */
+final class OutdatedInstances {
+    static final String INSTANCES_TOO_OLD = "InstancesTooOld";
+
+    private static final int NAMED = 5;
+
+    private OutdatedInstances() {}
+
+    /** Returns the condition {@code Enforced} if some instances are too old. */
+    static Optional<StatusCondition> condition(PolicyPart part, Collection<PublishResult> publishResults) {
+        Map<String, Set<String>> required = required(part);
+        SortedSet<String> instances = new TreeSet<>();
+        SortedSet<String> entries = new TreeSet<>();
+        publishResults.stream()
+                .flatMap(result -> result.instances().reports().stream())
+                .forEach(report -> required.forEach((field, features) -> {
+                    if (!report.features().containsAll(features)) {
+                        instances.add(report.instance());
+                        entries.add(field + " (" + String.join(", ", features) + ")");
+                    }
+                }));
+        return instances.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StatusCondition.isFalse(
+                        PolicyStatuses.ENFORCED,
+                        INSTANCES_TOO_OLD,
+                        "upgrade the Redtier library or sidecar of " + firstOf(instances) + ": too old to apply "
+                                + firstOf(entries)));
+    }
+
+    private static Map<String, Set<String>> required(PolicyPart part) {
+        Map<String, Set<String>> required = new TreeMap<>();
+        part.limits().forEach((name, limit) -> required.put("spec.limits." + name, Features.of(limit)));
+        part.caches().forEach((name, cache) -> required.put("spec.caches." + name, Features.of(cache)));
+        required.values().removeIf(Set::isEmpty);
+        return required;
+    }
+
+    private static String firstOf(Collection<String> all) {
+        return all.stream().limit(NAMED).collect(Collectors.joining(", "))
+                + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
+    }
+}

@@ -1,0 +1,39 @@
+package io.redtier.runtime.document;
+
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Names the policy features that were added after version 0.2.0. Instances report the features that they support, and
+ * the operator names the instances that lack a feature that a policy uses. The names are part of the stored formats.
+ */
+public final class Features {
+    /** A limit uses a verified JWT. */
+    public static final String JWT = "jwt";
+
+    /** A limit has a secret key part. */
+    public static final String SECRET_KEYS = "secretKeys";
+
+    /** The features that this version implements. */
+    public static final Set<String> SUPPORTED = Set.of(JWT, SECRET_KEYS);
+
+    private Features() {}
+
+    /** Returns the features that a limit uses. An instance that lacks one of them does not apply the limit. */
+    public static SortedSet<String> of(LimitEntry limit) {
+        SortedSet<String> used = new TreeSet<>();
+        if (limit.usesToken()) {
+            used.add(JWT);
+        }
+        if (limit.key().stream().anyMatch(LimitEntry.KeyPart::secret)) {
+            used.add(SECRET_KEYS);
+        }
+        return used;
+    }
+
+    /** Returns the features that a cache uses. An instance that lacks one of them uses the cache without it. */
+    public static SortedSet<String> of(CacheEntry cache) {
+        return new TreeSet<>();
+    }
+}

@@ -1,0 +1,2 @@
+/** Verified identity for rate limits: the JSON Web Tokens of requests, and the public keys of their issuers. */
+package io.redtier.runtime.identity;

@@ -1,0 +1,39 @@
+package io.redtier.runtime.limit;
+
+import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.identity.Identity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Turns a request into the calls of the limits that apply to it. */
+final class RequestMatcher {
+    private RequestMatcher() {}
+
+    /**
+     * Returns one call for each limit that applies.
+     *
+     * @param identities verifies the request's token for a limit; called only if the limit needs the token
+     */
+    static List<LimitCall> calls(
+            Collection<PreparedLimit> candidates,
+            RequestAttributes request,
+            RequestPath path,
+            Function<PreparedLimit, Identity> identities) {
+        List<LimitCall> calls = new ArrayList<>();
+        for (PreparedLimit limit : candidates) {
+            Optional<String> template = LimitKey.template(limit.policy(), limit.paths(), request, path);
+            if (template.isEmpty()) {
+                continue;
+            }
+            Identity identity = limit.policy().jwt() == null ? Identity.ANONYMOUS : identities.apply(limit);
+            if (LimitKey.matches(limit.policy().when(), identity)) {
+                String subject = LimitKey.subject(limit.policy(), request, template.get(), identity);
+                calls.add(limit.call(subject, request, identity));
+            }
+        }
+        return calls;
+    }
+}
