@@ -82,6 +82,8 @@
     <jqwik.version>1.9.3</jqwik.version>
     <cel.version>0.14.0</cel.version>
     <protobuf.version>4.35.1</protobuf.version>
+    <re2j.version>1.8</re2j.version>
+    <envoy-api.version>1.0.49</envoy-api.version>
     <kubernetes-client-proto.version>27.0.0</kubernetes-client-proto.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <assertj.version>3.27.6</assertj.version>

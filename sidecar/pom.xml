@@ -41,6 +41,17 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-unix-common</artifactId>
     </dependency>
+    <!-- Matches the regular expressions of routes in linear time, with the syntax of Envoy and Traefik. -->
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+      <version>${re2j.version}</version>
+    </dependency>
+    <!-- Reads and writes the messages of Envoy's rate limit protocol. -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
     <!-- Reads CDN-Cache-Control. -->
     <dependency>
       <groupId>org.greenbytes.http</groupId>
@@ -86,6 +97,18 @@
       <groupId>io.redtier</groupId>
       <artifactId>redtier-testredis</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The official stubs of Envoy's rate limit protocol, which are too large for the image. -->
+    <dependency>
+      <groupId>io.envoyproxy.controlplane</groupId>
+      <artifactId>api</artifactId>
+      <version>${envoy-api.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -92,7 +93,7 @@ public final class RateLimitHeaders {
     private static StringBuilder item(StringBuilder list, Decision.Limit limit) {
         return list.append(list.length() == 0 ? "" : ", ")
                 .append('"')
-                .append(limit.name())
+                .append(GatewayEntry.plainLimit(limit.name()))
                 .append('"');
     }
 

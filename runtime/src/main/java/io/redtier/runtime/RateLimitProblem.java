@@ -1,6 +1,7 @@
 package io.redtier.runtime;
 
 import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 
 /**
@@ -22,7 +23,8 @@ public record RateLimitProblem(
     /** The problem for a decision that does not allow its request. */
     public static RateLimitProblem of(Decision decision) {
         if (RateLimitHeaders.isForGood(decision)) {
-            String limit = decision.binding().orElseThrow().name();
+            String limit =
+                    GatewayEntry.plainLimit(decision.binding().orElseThrow().name());
             return new RateLimitProblem(
                     "not-allowed",
                     "Not allowed",
@@ -39,9 +41,9 @@ public record RateLimitProblem(
                         "rate-limited",
                         "Too many requests",
                         decision.status(),
-                        "limit '" + limit.name() + "' allows "
+                        "limit '" + GatewayEntry.plainLimit(limit.name()) + "' allows "
                                 + quota(limit.policy().rate()) + next,
-                        limit.name(),
+                        GatewayEntry.plainLimit(limit.name()),
                         wait))
                 .orElseGet(() -> new RateLimitProblem(
                         "limit-unknown",

@@ -1,8 +1,10 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.document.LimitEntry;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,6 +30,7 @@ public final class RequestAttributes {
     private final UnaryOperator<String> otherQuery;
     private final boolean preflight;
     private final boolean fromTrustedProxy;
+    private final Predicate<LimitEntry> limits;
 
     private RequestAttributes(Builder builder) {
         this.method = builder.method;
@@ -40,6 +43,21 @@ public final class RequestAttributes {
         this.otherQuery = builder.otherQuery;
         this.preflight = builder.preflight;
         this.fromTrustedProxy = builder.fromTrustedProxy;
+        this.limits = limit -> true;
+    }
+
+    private RequestAttributes(RequestAttributes original, Predicate<LimitEntry> limits) {
+        this.method = original.method;
+        this.path = original.path;
+        this.clientIp = original.clientIp;
+        this.principal = original.principal;
+        this.headers = original.headers;
+        this.query = original.query;
+        this.otherHeaders = original.otherHeaders;
+        this.otherQuery = original.otherQuery;
+        this.preflight = original.preflight;
+        this.fromTrustedProxy = original.fromTrustedProxy;
+        this.limits = limits;
     }
 
     /** Starts a request. */
@@ -87,6 +105,16 @@ public final class RequestAttributes {
     /** Returns whether a trusted proxy sent the request, so that the headers which the proxy sets can be believed. */
     public boolean isFromTrustedProxy() {
         return fromTrustedProxy;
+    }
+
+    /** Returns a copy to which a limit applies only if the filter accepts the limit, in addition to earlier filters. */
+    public RequestAttributes onlyLimits(Predicate<LimitEntry> filter) {
+        return new RequestAttributes(this, limits.and(filter));
+    }
+
+    /** Returns whether the filters of {@link #onlyLimits} accept a limit. */
+    public boolean selects(LimitEntry limit) {
+        return limits.test(limit);
     }
 
     /** Collects attributes; null stands for an empty text. Not thread-safe. */

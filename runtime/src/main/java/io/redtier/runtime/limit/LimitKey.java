@@ -81,7 +81,8 @@ final class LimitKey {
     static Optional<String> template(
             LimitEntry limit, List<PathPattern> paths, RequestAttributes request, RequestPath asked) {
         LimitEntry.When when = limit.when();
-        if (!when.methods().isEmpty() && !when.methods().contains(request.method())
+        if (!request.selects(limit)
+                || !when.methods().isEmpty() && !when.methods().contains(request.method())
                 || request.isPreflight() && !countsPreflights(limit)
                 || !when.headers().isEmpty() && !when.headers().stream().allMatch(header -> matches(header, request))
                 || !isFrom(when, request)) {
