@@ -52,7 +52,17 @@ final class CacheDecoder {
                 node.has("warmUp") ? warmUp(node.object("warmUp")) : null,
                 writeBehind(node, strategy),
                 node.has("http") ? http(node, strategy, storage) : null,
-                node.bool("suspended", false));
+                node.bool("suspended", false),
+                node.has("tags") ? tags(node) : null);
+    }
+
+    private static CacheEntry.Tags tags(DocumentNode cache) {
+        DocumentNode node = cache.object("tags");
+        boolean forwardHeaders = node.bool("forwardHeaders", false);
+        if (forwardHeaders && !cache.has("http") && !cache.bool("suspended", false)) {
+            node.error("forwardHeaders", "applies only to a cache of HTTP responses; remove it, or set http");
+        }
+        return new CacheEntry.Tags(node.bool("enabled", true), forwardHeaders);
     }
 
     private static RefreshAhead refreshAhead(DocumentNode node, Strategy strategy, Duration ttl) {

@@ -26,6 +26,7 @@ import java.time.Duration;
  * @param writeBehind        how changes are written later; null unless that is the strategy
  * @param http               which responses of the app a sidecar caches here; null: none
  * @param suspended          whether every read goes to its loader for now; changes go on removing what is stored
+ * @param tags               whether values can carry tags; null: they cannot
  */
 public record CacheEntry(
         String cluster,
@@ -46,7 +47,50 @@ public record CacheEntry(
         @JsonInclude(JsonInclude.Include.NON_NULL) WriteBehind writeBehind,
         @JsonInclude(JsonInclude.Include.NON_NULL) HttpCaching http,
         // Omitted if false, so that existing documents keep their revision.
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags) {
+
+    /** A cache without tags. */
+    public CacheEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            Strategy strategy,
+            Duration ttl,
+            int ttlJitterPercent,
+            Duration negativeTtl,
+            RefreshAhead refreshAhead,
+            StampedeProtection stampedeProtection,
+            Storage storage,
+            NearCache nearCache,
+            ReadFrom readFrom,
+            OnRedisFailure onRedisFailure,
+            Invalidation invalidation,
+            WarmUp warmUp,
+            WriteBehind writeBehind,
+            HttpCaching http,
+            boolean suspended) {
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                strategy,
+                ttl,
+                ttlJitterPercent,
+                negativeTtl,
+                refreshAhead,
+                stampedeProtection,
+                storage,
+                nearCache,
+                readFrom,
+                onRedisFailure,
+                invalidation,
+                warmUp,
+                writeBehind,
+                http,
+                suspended,
+                null);
+    }
 
     /** A cache that is not suspended. */
     public CacheEntry(
@@ -146,8 +190,46 @@ public record CacheEntry(
                 warmUp,
                 writeBehind,
                 responses,
-                suspended);
+                suspended,
+                tags);
     }
+
+    /** Returns the same cache with other settings for tags. */
+    public CacheEntry withTags(Tags settings) {
+        return new CacheEntry(
+                cluster,
+                policy,
+                keyPrefix,
+                strategy,
+                ttl,
+                ttlJitterPercent,
+                negativeTtl,
+                refreshAhead,
+                stampedeProtection,
+                storage,
+                nearCache,
+                readFrom,
+                onRedisFailure,
+                invalidation,
+                warmUp,
+                writeBehind,
+                http,
+                suspended,
+                settings);
+    }
+
+    /** Returns whether values can carry tags. */
+    public boolean hasTags() {
+        return tags != null && tags.enabled();
+    }
+
+    /**
+     * Settings for invalidation by tag.
+     *
+     * @param enabled        whether values can carry tags
+     * @param forwardHeaders whether the sidecar passes {@code Cache-Tag} and {@code Surrogate-Key} on to its clients
+     */
+    public record Tags(boolean enabled, boolean forwardHeaders) {}
 
     /** When the origin is read and written. */
     public enum Strategy {

@@ -94,7 +94,8 @@ final class PolicyFragment {
                 null,
                 cache.writeBehind(),
                 null,
-                true);
+                true,
+                cache.tags());
     }
 
     /**

@@ -117,6 +117,10 @@ public interface DeclaredCaches {
         @WithName("write-behind.max-attempts")
         Optional<Integer> writeBehindMaxAttempts();
 
+        /** Whether values can carry tags. */
+        @WithName("tags.enabled")
+        Optional<Boolean> tagsEnabled();
+
         /** Whether reads bypass the cache. */
         Optional<Boolean> suspended();
     }
