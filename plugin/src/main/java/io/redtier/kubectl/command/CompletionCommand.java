@@ -38,7 +38,8 @@ final class CompletionCommand implements Callable<Integer> {
             "failover", Kind.RedisCluster,
             "restart", Kind.RedisCluster,
             "approve", Kind.RedisCluster,
-            "purge", Kind.CachePolicy);
+            "purge", Kind.CachePolicy,
+            "gateway", Kind.RateLimitPolicy);
 
     @Parameters(arity = "0..*")
     private List<String> words = new ArrayList<>();
@@ -72,7 +73,11 @@ final class CompletionCommand implements Callable<Integer> {
     /** Names of what the command is about, for its first parameter. */
     private List<String> names(String begun) {
         Kind kind = NAMED.get(words.get(0));
-        if (kind == null || words.size() < 2 || begun.startsWith("-") || isGiven()) {
+        if (kind == null
+                || words.size() < 2
+                || begun.startsWith("-")
+                || isGiven()
+                || words.get(words.size() - 2).equals("--for")) {
             return List.of();
         }
         Target target = new Target(

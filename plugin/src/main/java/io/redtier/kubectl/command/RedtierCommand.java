@@ -24,6 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RestartCommand.class,
             ApproveCommand.class,
             PurgeCommand.class,
+            GatewayCommand.class,
             ReportCommand.class,
             CompletionCommand.class,
         })

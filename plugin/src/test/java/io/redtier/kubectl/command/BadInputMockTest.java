@@ -51,6 +51,10 @@ class BadInputMockTest {
         assertThat(failure(kubectl, 2, "status", "-o", "jsno")).contains("[json, yaml]");
         assertThat(failure(kubectl, 2, "status", "--request-timeout=soon")).contains("use a value such as 10s");
         assertThat(failure(kubectl, 2, "explain", "request", "GET", "api")).contains("a path must start with '/'");
+        assertThat(failure(kubectl, 2, "gateway", "edge")).contains("Missing required option: '--for=GATEWAY'");
+        assertThat(failure(kubectl, 2, "gateway", "edge", "--for=apache")).contains("traefik", "envoy-gateway");
+        assertThat(failure(kubectl, 2, "gateway", "edge", "--for=caddy", "--file-provider"))
+                .contains("--file-provider requires --for traefik");
         assertThat(kubectl.runAlone("explain").err()).contains("needs a subcommand: policy, key or request");
     }
 

@@ -8,14 +8,18 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.apiserver.ApiServer;
 import io.redtier.devcluster.apiserver.ApiServerConfig;
 import io.redtier.kubectl.command.Program.Result;
 import io.redtier.kubectl.explain.PublishedDocument;
+import io.redtier.kubectl.gateway.EdgePolicy;
 import io.redtier.kubectl.kube.Kind;
+import io.redtier.runtime.document.PolicyDocuments;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -249,6 +253,42 @@ class CommandsMockTest {
                 .contains("limit per-user: 100 per 1m, TokenBucket", "counts ann at rl:shop:")
                 .contains("no cache matches this path");
         assertThat(kubectl.run("explain", "key", "none:{1}").exitCode()).isEqualTo(4);
+    }
+
+    @Test
+    void gatewayPrintsTheWiringOnceThePolicyIsPublished() {
+        EdgePolicy edge = EdgePolicy.plain("kube-public");
+        client().resource(read(edge.yaml(), RateLimitPolicy.class)).create();
+        assertThat(kubectl.run("gateway", "edge", "--for=nginx", "-n", "kube-public"))
+                .extracting(Result::exitCode, Result::out)
+                .containsExactly(3, "");
+
+        report(edge.yaml(), RateLimitPolicy.class);
+        byte[] document = PolicyDocuments.write(edge.document("redis:6379"));
+        client().resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace("kube-public")
+                        .withName("ratelimitservice-gateway-redtier")
+                        .addToLabels("redtier.io/component", "policy")
+                        .endMetadata()
+                        .withData(Map.of("policies.json", new String(document, StandardCharsets.UTF_8)))
+                        .build())
+                .create();
+
+        Result traefik = kubectl.run("gateway", "edge", "--for=traefik", "--address=10.0.0.7:80", "-n", "kube-public");
+        assertThat(traefik.exitCode()).isZero();
+        assertThat(traefik.out()).contains("kind: Middleware", "http://10.0.0.7:80/check/forward-auth");
+        assertThat(traefik.err()).startsWith("warning: Traefik cannot fail open");
+        assertThat(kubectl.run("gateway", "edge", "--for=envoy-gateway", "--on-failure=deny", "-n", "kube-public")
+                        .out())
+                .contains("kind: SecurityPolicy", "failOpen: false");
+        String kubeconfig = server.kubeconfig().toString();
+        assertThat(kubectl.runAlone("__complete", "--", "gateway", "--kubeconfig", kubeconfig, "-n", "kube-public", "e")
+                        .out())
+                .isEqualTo("edge\n:4\n");
+        assertThat(kubectl.runAlone("__complete", "--", "gateway", "edge", "--for", "e")
+                        .out())
+                .isEqualTo("envoy-gateway\n:4\n");
     }
 
     @Test

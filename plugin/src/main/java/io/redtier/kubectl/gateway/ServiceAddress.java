@@ -1,0 +1,48 @@
+package io.redtier.kubectl.gateway;
+
+import io.redtier.kubectl.kube.ExitCode;
+import io.redtier.kubectl.kube.PluginFailure;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where a gateway reaches one port of the rate limit service.
+ *
+ * @param host a DNS name, an IPv4 address, or an IPv6 address in brackets
+ */
+public record ServiceAddress(String host, int port) {
+
+    private static final Pattern FORM =
+            Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9]\\d{0,4})");
+    private static final int HIGHEST_PORT = 65_535;
+
+    /**
+     * Parses {@code HOST:PORT}. No other characters can reach a configuration file this way.
+     *
+     * @param source where the text comes from, for the error message
+     */
+    public static ServiceAddress parse(String source, String text) {
+        Matcher parts = FORM.matcher(text);
+        if (!parts.matches() || Integer.parseInt(parts.group(2)) > HIGHEST_PORT) {
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    source + " '" + text + "' is not a valid address; use HOST:PORT, such as 10.96.0.7:8080");
+        }
+        return new ServiceAddress(parts.group(1), Integer.parseInt(parts.group(2)));
+    }
+
+    /** Returns the name of the Kubernetes Service, which is the first label of the host name. */
+    String service() {
+        return host.split("\\.", -1)[0];
+    }
+
+    /** Returns the address with the default cluster domain, for programs that do not use DNS search domains. */
+    ServiceAddress fullyQualified() {
+        return host.endsWith(".svc") ? new ServiceAddress(host + ".cluster.local", port) : this;
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}
