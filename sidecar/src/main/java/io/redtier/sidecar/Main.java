@@ -3,13 +3,14 @@ package io.redtier.sidecar;
 import io.redtier.backup.Backup;
 import io.redtier.redisgateway.Gateway;
 import io.redtier.sidecar.config.LogFormat;
+import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.config.SidecarConfig.InvalidConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the sidecar, or with an argument another program of the image: {@code gateway}, or those of {@link Backup}. Ends with status 2 and one line per
+ * Starts the sidecar, or with an argument another program of the image: {@code ratelimit}, {@code gateway}, or those of {@link Backup}. Ends with status 2 and one line per
  * mistake if its environment is not what it should be.
  */
 public final class Main {
@@ -33,6 +34,10 @@ public final class Main {
             startGateway();
             return;
         }
+        if (arguments.length > 0 && arguments[0].equals("ratelimit")) {
+            startRateLimitService();
+            return;
+        }
         if (arguments.length > 0 && Backup.COMMANDS.contains(arguments[0])) {
             System.exit(Backup.run(arguments[0], System.getenv()));
         }
@@ -53,6 +58,20 @@ public final class Main {
             return;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close, "shutdown"));
+    }
+
+    private static void startRateLimitService() {
+        try {
+            RateLimitService service = new RateLimitService(ServiceConfig.from(System.getenv()));
+            service.start();
+            Runtime.getRuntime().addShutdownHook(new Thread(service::close, "shutdown"));
+        } catch (InvalidConfigException e) {
+            e.problems().forEach(problem -> LOG.error("{}", problem));
+            System.exit(2);
+        } catch (RuntimeException e) {
+            LOG.error("cannot start: {}", e.getMessage(), e);
+            System.exit(1);
+        }
     }
 
     private static void startGateway() {

@@ -27,6 +27,7 @@ final class Management implements Handler<HttpServerRequest> {
     private final Redtier redtier;
     private final PrometheusMeterRegistry meters;
     private final InFlightRequests inFlightRequests;
+    private final BooleanSupplier started;
     private final BooleanSupplier ending;
     private final String quietToken;
 
@@ -35,11 +36,12 @@ final class Management implements Handler<HttpServerRequest> {
             Redtier redtier,
             PrometheusMeterRegistry meters,
             InFlightRequests inFlightRequests,
-            BooleanSupplier ending,
+BooleanSupplier started, BooleanSupplier ending,
             String quietToken) {
         this.redtier = redtier;
         this.meters = meters;
         this.inFlightRequests = inFlightRequests;
+        this.started = started;
         this.ending = ending;
         this.quietToken = quietToken;
     }
@@ -48,7 +50,7 @@ final class Management implements Handler<HttpServerRequest> {
     public void handle(HttpServerRequest request) {
         switch (request.path()) {
             case "/health/live" -> answer(request, 200, state());
-            case "/health/ready" -> answer(request, ending.getAsBoolean() ? 503 : 200, state());
+            case "/health/ready" -> answer(request, ending.getAsBoolean() || !started.getAsBoolean() ? 503 : 200, state());
             case "/health/quiet" -> awaitQuiet(request);
             case "/metrics" ->
                 request.response()

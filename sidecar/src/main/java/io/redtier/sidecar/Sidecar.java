@@ -16,17 +16,11 @@ import io.redtier.sidecar.proxy.LoadShedding;
 import io.redtier.sidecar.proxy.ProxyVerticle;
 import io.redtier.sidecar.ratelimit.UntrustedProxies;
 import io.vertx.core.DeploymentOptions;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Sidecar implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sidecar.class);
-    private static final int START_SECONDS = 30;
     /** Threads that wait for Redis, most of them for many requests at a time. */
     private static final int WORKERS = 16;
 
@@ -81,13 +74,7 @@ public final class Sidecar implements AutoCloseable {
         cacheRules.connect(redtier);
         this.caching = new ResponseCache(
                 cacheRules, new BodyMemoryBudget(Runtime.getRuntime().maxMemory() / BODIES_SHARE));
-        // No files are served, so none need be unpacked: the root of the file system is read-only.
-        this.vertx = Vertx.vertx(new VertxOptions()
-                .setPreferNativeTransport(true)
-                .setFileSystemOptions(
-                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false))
-                // One more for health and metrics.
-                .setEventLoopPoolSize(loops() + 1));
+        this.vertx = EventLoops.start();
     }
 
     /** Listens. Waits for neither the app, Redis nor a policy document. */
@@ -96,7 +83,7 @@ public final class Sidecar implements AutoCloseable {
             LOG.info("using the Java NIO transport because Netty's native transport cannot be loaded");
         }
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("redtier-limits", WORKERS);
-        await(vertx.deployVerticle(
+        EventLoops.await(vertx.deployVerticle(
                 () -> {
                     ProxyVerticle proxyVerticle = new ProxyVerticle(
                             config,
@@ -110,9 +97,9 @@ public final class Sidecar implements AutoCloseable {
                     proxyVerticles.add(proxyVerticle);
                     return proxyVerticle;
                 },
-                new DeploymentOptions().setInstances(config.listenPort() == 0 ? 1 : loops())));
-        management = await(vertx.createHttpServer()
-                .requestHandler(new Management(redtier, meters, inFlightRequests, () -> ending, config.quietToken()))
+                new DeploymentOptions().setInstances(config.listenPort() == 0 ? 1 : EventLoops.count())));
+        management = EventLoops.await(vertx.createHttpServer()
+                .requestHandler(new Management(redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))
                 .listen(config.managementPort(), config.listenHost()));
         LOG.info(
                 "listening on {}:{} in front of {}:{}; health and metrics on port {}",
@@ -121,14 +108,6 @@ public final class Sidecar implements AutoCloseable {
                 config.appHost(),
                 config.appPort(),
                 managementPort());
-    }
-
-    /**
-     * One for each two processors: the app needs some, too, and the more requests an event loop has the more of them share a
-     * round trip to Redis.
-     */
-    private static int loops() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
     /** Where clients connect. */
@@ -147,20 +126,7 @@ public final class Sidecar implements AutoCloseable {
         ending = true;
         inFlightRequests.drainConnections();
         inFlightRequests.awaitNone(config.drain());
-        await(vertx.close());
+        EventLoops.await(vertx.close());
         redtier.close();
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new IllegalStateException("the event loops have not responded for " + START_SECONDS + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
     }
 }

@@ -104,7 +104,7 @@ public record SidecarConfig(
         }
     }
 
-    private record Reader(Map<String, String> environment, List<String> problems) {
+    record Reader(Map<String, String> environment, List<String> problems) {
 
         String text(String name, String otherwise) {
             String value = environment.getOrDefault(name, "").strip();

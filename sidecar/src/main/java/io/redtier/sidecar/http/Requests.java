@@ -75,7 +75,7 @@ public final class Requests {
                 .build();
     }
 
-    private static void checkTarget(String target) {
+    static void checkTarget(String target) {
         if (target.indexOf('#') >= 0) {
             throw new IllegalArgumentException("the request target must not contain '#'; use '%23'");
         }
@@ -86,7 +86,7 @@ public final class Requests {
         return isPreflight(request.method(), request.headers());
     }
 
-    private static boolean isPreflight(HttpMethod method, MultiMap headers) {
+    static boolean isPreflight(HttpMethod method, MultiMap headers) {
         return method.equals(HttpMethod.OPTIONS)
                 && headers.contains("Origin")
                 && headers.contains("Access-Control-Request-Method");
@@ -147,7 +147,7 @@ public final class Requests {
         return rest.startsWith("/") ? rest : '/' + rest;
     }
 
-    private static String single(MultiMap values, String name) {
+    static String single(MultiMap values, String name) {
         List<String> all = values.getAll(name);
         return all.isEmpty() ? "" : all.size() == 1 ? all.get(0) : RequestAttributes.REPEATED;
     }

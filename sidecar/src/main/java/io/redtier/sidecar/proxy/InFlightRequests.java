@@ -34,7 +34,7 @@ public final class InFlightRequests {
     }
 
     /** Counts what {@code next} serves. */
-    Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next) {
+    public Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next) {
         return request -> {
             lastNanos = System.nanoTime();
             connectionDraining.watch(request);

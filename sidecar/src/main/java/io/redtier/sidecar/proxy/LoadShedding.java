@@ -26,6 +26,7 @@ public final class LoadShedding {
     private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
     private final LoadLimits limits;
+    private final String warning;
     private final IntSupplier requests;
     private final Counter shedConnections;
     private final Counter shedRequests;
@@ -37,6 +38,12 @@ public final class LoadShedding {
 
     /** @param requests returns the number of requests in flight */
     public LoadShedding(LoadLimits limits, IntSupplier requests, MeterRegistry meters) {
+        this(limits, requests, meters, "the sidecar sheds load because it reached its limit of {} {}; add replicas of the app");
+    }
+
+    /** @param warning the log message, with placeholders for the limit and for what it limits */
+    public LoadShedding(LoadLimits limits, IntSupplier requests, MeterRegistry meters, String warning) {
+        this.warning = warning;
         this.limits = limits;
         this.requests = requests;
         this.shedConnections = meters.counter(METRIC, "limit", "connections");
@@ -49,7 +56,7 @@ public final class LoadShedding {
     }
 
     /** Counts a new client connection, and closes it if there are too many. */
-    void accept(HttpConnection connection) {
+    public void accept(HttpConnection connection) {
         Channel channel = ((ConnectionBase) connection).channel();
         int open = connections.incrementAndGet();
         channel.closeFuture().addListener(closed -> connections.decrementAndGet());
@@ -67,7 +74,7 @@ public final class LoadShedding {
     }
 
     /** Passes requests to {@code next}, or answers 503 if too many are in flight. */
-    Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next) {
+    public Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next) {
         return request -> {
             if (requests.getAsInt() < limits.requests()) {
                 next.handle(request);
@@ -103,8 +110,7 @@ public final class LoadShedding {
         long now = System.nanoTime();
         if (now - last >= WARNING_INTERVAL && warnedAt.compareAndSet(last, now)) {
             LOG.warn(
-                    "the sidecar sheds load because it reached its limit of {} {}; add replicas of the app",
-                    limit,
+warning, limit,
                     what);
         }
     }

@@ -1,0 +1,48 @@
+package io.redtier.sidecar;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Starts Vert.x for the sidecar and for the rate-limit service. */
+final class EventLoops {
+    private static final int START_SECONDS = 30;
+
+    private EventLoops() {}
+
+    static Vertx start() {
+        // No files are served, so none need be unpacked: the root of the file system is read-only.
+        return Vertx.vertx(new VertxOptions()
+                .setPreferNativeTransport(true)
+                .setFileSystemOptions(
+                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false))
+                // One more for health and metrics.
+                .setEventLoopPoolSize(count() + 1));
+    }
+
+    /**
+     * Returns the number of event loops for requests, one per two CPUs. Other threads need CPUs too, and the more requests
+     * an event loop has, the more of them share a round trip to Redis.
+     */
+    static int count() {
+        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    }
+
+    /** @throws IllegalStateException if the future fails or takes too long */
+    static <T> T await(Future<T> future) {
+        try {
+            return future.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause().getMessage(), e.getCause());
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("the event loops have not responded for " + START_SECONDS + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.redtier.sidecar.check;
+
+import io.redtier.runtime.Decision;
+import io.redtier.runtime.RateLimitHeaders;
+import io.redtier.runtime.RateLimitProblem;
+import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.RequestAttributes;
+import io.redtier.sidecar.check.CallStatistics.Result;
+import io.redtier.sidecar.http.Problem;
+import io.redtier.sidecar.http.RequestBatcher;
+import io.redtier.sidecar.http.RequestTarget;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Decides about the requests that gateways ask about. Requests that no limit applies to are answered immediately. All
+ * others are batched for worker threads, which wait for Redis. For one event loop.
+ */
+public final class Checker {
+    private final Vertx vertx;
+    private final RateLimiter limiter;
+    private final Supplier<ActiveRoutes> routes;
+    private final CallStatistics statistics;
+    private final RequestBatcher<PendingCheck, Outcome> batcher;
+
+    private record PendingCheck(RequestAttributes attributes, Promise<Verdict> verdict) {}
+
+    private record Outcome(Verdict verdict, long delayMillis) {}
+
+    public Checker(Vertx vertx, WorkerExecutor workers, RateLimiter limiter, Supplier<ActiveRoutes> routes, CallStatistics statistics) {
+        this.vertx = vertx;
+        this.limiter = limiter;
+        this.routes = routes;
+        this.statistics = statistics;
+        this.batcher = new RequestBatcher<>(vertx, workers, this::decide, this::complete);
+    }
+
+    /**
+     * Counts a request. The result completes on this event loop, after the request's wait in a LeakyBucket queue, and
+     * fails only after an internal error.
+     *
+     * @throws InvalidCallException if the gateway did not send a client address
+     */
+    public Future<Verdict> check(CheckedRequest request) {
+        ActiveRoutes active = routes.get();
+        Set<String> policies = active.table().policies(request.method(), request.host(), request.target(), request.headers());
+        if (policies.isEmpty()) {
+            statistics.count(Result.UNMATCHED);
+            return Future.succeededFuture(Verdict.UNLIMITED);
+        }
+        GatewayClient client = GatewayClient.of(request.hops(), active.trustedProxies(policies));
+        statistics.matched(policies);
+        RequestAttributes attributes;
+        try {
+            attributes = attributes(request, client).onlyLimits(limit -> policies.contains(limit.policy()));
+        } catch (IllegalArgumentException e) {
+            return Future.succeededFuture(rejectMalformed(e.getMessage()));
+        }
+        if (!limiter.isLimited(attributes)) {
+            statistics.count(Result.ALLOWED);
+            return Future.succeededFuture(Verdict.UNLIMITED);
+        }
+        Promise<Verdict> verdict = Promise.promise();
+        batcher.send(new PendingCheck(attributes, verdict));
+        return verdict.future();
+    }
+
+    /** Returns the verdict for a request that is too large to be checked. */
+    public Verdict rejectOversized() {
+        statistics.count(Result.REJECTED);
+        return Verdict.rejected(new Problem("headers-too-large", "Request headers too large", 431, "the request's URL or headers are too large; send smaller ones"));
+    }
+
+    Verdict rejectMalformed(String reason) {
+        statistics.count(Result.REJECTED);
+        return Verdict.rejected(new Problem("bad-request", "Bad request", 400, "the request is malformed: " + reason));
+    }
+
+    private static RequestAttributes attributes(CheckedRequest request, GatewayClient client) {
+        return new RequestTarget(request.target())
+                .attributes(request.method(), request.headers())
+                .header(HttpHeaders.HOST.toString(), request.host())
+                .clientIp(client.address())
+                .fromTrustedProxy(client.viaTrustedProxy())
+                .build();
+    }
+
+    private List<Outcome> decide(List<PendingCheck> checks) {
+        List<Decision> decisions = limiter.checkAll(checks.stream().map(PendingCheck::attributes).toList());
+        return decisions.stream().map(decision -> outcome(decision, Verdict.NO_TICKET)).toList();
+    }
+
+    private static Outcome outcome(Decision decision, String ticket) {
+        Problem problem = decision.allowed() ? null : Problem.of(RateLimitProblem.of(decision));
+        return new Outcome(new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket), decision.delay().toMillis());
+    }
+
+    private void complete(PendingCheck check, Outcome outcome) {
+        if (outcome == null) {
+            statistics.count(Result.FAILED);
+            check.verdict.fail("the rate-limit service failed internally; see its log");
+            return;
+        }
+        statistics.count(outcome.verdict.isAllowed() ? Result.ALLOWED : Result.REJECTED);
+        if (outcome.delayMillis == 0) {
+            check.verdict.complete(outcome.verdict);
+        } else {
+            vertx.setTimer(outcome.delayMillis, timer -> check.verdict.complete(outcome.verdict));
+        }
+    }
+}

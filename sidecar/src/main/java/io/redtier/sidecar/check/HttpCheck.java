@@ -1,0 +1,112 @@
+package io.redtier.sidecar.check;
+
+import io.netty.handler.codec.TooLongFrameException;
+import io.redtier.runtime.GrpcRejection;
+import io.redtier.sidecar.http.Problem;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * Serves the HTTP check: 200 lets the gateway forward the request, and any other response goes to the client. Only a
+ * misconfigured gateway or a failure of the service causes a 5xx, because a gateway may let requests pass after one. For
+ * one event loop.
+ */
+public final class HttpCheck implements Handler<HttpServerRequest> {
+    private static final CharSequence COUNTED = HttpHeaders.createOptimized("Redtier-Counted");
+    private static final long LINGER_MILLIS = 5_000;
+
+    private final Checker checker;
+    private final CallStatistics statistics;
+
+    public HttpCheck(Checker checker, CallStatistics statistics) {
+        this.checker = checker;
+        this.statistics = statistics;
+    }
+
+    @Override
+    public void handle(HttpServerRequest request) {
+        Dialect dialect = Dialect.of(request.uri());
+        try {
+            if (dialect == null) {
+                throw new InvalidCallException("the URL of the check is not /check/forward-auth, /check/auth-request or /check/ext-authz");
+            }
+            checker.check(dialect.read(request))
+                    .onComplete(
+                            verdict -> answer(request, dialect, verdict),
+                            failure -> fail(request, new Problem("internal-error", "Internal error", 500, failure.getMessage())));
+        } catch (InvalidCallException e) {
+            statistics.invalid(e);
+            fail(request, new Problem("invalid-check", "Invalid check", 500, e.getMessage()));
+        }
+    }
+
+    /** Rejects a check that cannot be parsed, which a client can cause with oversized or invalid headers. */
+    public void handleUnreadable(HttpServerRequest request) {
+        Verdict verdict = request.decoderResult().cause() instanceof TooLongFrameException
+                ? checker.rejectOversized()
+                : checker.rejectMalformed("a header is invalid");
+        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        answer(request, Dialect.of(request.uri()), verdict);
+        // A gateway that is still sending would take a closed connection for a failure of the service.
+        Vertx.currentContext().owner().setTimer(LINGER_MILLIS, timer -> request.connection().close());
+    }
+
+    private static void answer(HttpServerRequest request, Dialect dialect, Verdict verdict) {
+        HttpServerResponse response = request.response();
+        if (response.closed()) {
+            return;
+        }
+        verdict.headers().forEach(response::putHeader);
+        if (verdict.isAllowed()) {
+            response.putHeader(COUNTED, verdict.ticket()).end();
+            return;
+        }
+        Problem problem = verdict.problem();
+        String contentType = request.getHeader(HttpHeaders.CONTENT_TYPE);
+        boolean grpc = GrpcRejection.isGrpc(contentType);
+        if (grpc) {
+            problem.grpcHeaders(contentType).forEach(response::putHeader);
+        }
+        if (dialect == Dialect.AUTH_REQUEST) {
+            response.setStatusCode(403)
+                    .putHeader("Redtier-Status", Integer.toString(problem.status()))
+                    .putHeader("Redtier-Problem", headerSafe(problem.json()))
+                    .end();
+        } else if (grpc) {
+            // With the status 200 of a gRPC response, the gateway would forward the call.
+            response.setStatusCode(problem.status()).end();
+        } else {
+            problem.answerAsJson(request);
+        }
+    }
+
+    private static void fail(HttpServerRequest request, Problem problem) {
+        if (!request.response().closed()) {
+            problem.answerAsJson(request);
+        }
+    }
+
+    /** Returns JSON in printable ASCII. A detail that quotes a long path is left out, because nginx buffers only 4 KiB. */
+    private static String headerSafe(String json) {
+        String shortened = json;
+        if (json.length() > 500) {
+            JsonObject problem = new JsonObject(json);
+            problem.remove("detail");
+            shortened = problem.encode();
+        }
+        StringBuilder safe = new StringBuilder(shortened.length());
+        for (int i = 0; i < shortened.length(); i++) {
+            char c = shortened.charAt(i);
+            if (c < 0x7f) {
+                safe.append(c);
+            } else {
+                safe.append(String.format("\\u%04x", (int) c));
+            }
+        }
+        return safe.toString();
+    }
+}

@@ -1,0 +1,31 @@
+package io.redtier.sidecar.check;
+
+import io.redtier.sidecar.http.Problem;
+import java.util.Map;
+
+/**
+ * The answer of the rate-limit service about one request, in any protocol.
+ *
+ * @param problem why the request is rejected; null if it is allowed
+ * @param headers for the response to the client
+ * @param ticket  the value of {@code Redtier-Counted} for the request to the app
+ */
+public record Verdict(Problem problem, Map<String, String> headers, String ticket) {
+    /** Replaces any value that the client has sent. */
+    static final String NO_TICKET = "-";
+
+    static final Verdict UNLIMITED = new Verdict(null, Map.of(), NO_TICKET);
+
+    /** Returns the verdict for a request that is rejected before any limit is checked. */
+    static Verdict rejected(Problem problem) {
+        return new Verdict(problem, Map.of(), NO_TICKET);
+    }
+
+    public boolean hasTicket() {
+        return !ticket.equals(NO_TICKET);
+    }
+
+    public boolean isAllowed() {
+        return problem == null;
+    }
+}

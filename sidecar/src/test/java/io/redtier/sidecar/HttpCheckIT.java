@@ -1,0 +1,248 @@
+package io.redtier.sidecar;
+
+import static io.redtier.sidecar.ServiceWorld.HOST;
+import static io.redtier.sidecar.ServiceWorld.PATIENCE;
+import static io.redtier.sidecar.ServiceWorld.header;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.Workload;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** The HTTP check of the rate-limit service, with a real Redis. */
+@Timeout(180)
+class HttpCheckIT {
+    private static final String[] NONE = {};
+    private static ServiceWorld world;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        world = new ServiceWorld(directory, documents -> documents
+                .route("/api", "api").limit("api", "per-ip", "{}")
+                .route("/api/public", null)
+                .route("/other", "other").limit("other", "per-ip", "{'rate':{'limit':1,'window':'1h'}}")
+                .gateway("*.example.com", "all").limit("all", "sales", "{'when':{'paths':['/*/sale']},'rate':{'limit':1,'window':'1h'}}")
+                .route("/balanced", "balanced").limit("balanced", "per-ip", "{}").settings("balanced", "{'trustedProxies':['10.0.0.0/8']}")
+                .route("/shadow", "shadow").limit("shadow", "per-ip", "{'mode':'Shadow'}")
+                .route("/keyed", "keyed").limit("keyed", "per-key", "{'key':[{'from':'Header','name':'X-Tenant'},{'from':'Query','name':'user'}]}")
+                .route("/queue", "queue").limit("queue", "slow", "{'algorithm':'LeakyBucket','rate':{'limit':1,'window':'1h','queueSize':1}}")
+                .route("/spread", "spread").limit("spread", "fast", "{'algorithm':'LeakyBucket','rate':{'limit':10,'window':'1s','queueSize':5}}")
+                .route("/down", "down")
+                .limit("down", "open", "{'cluster':'shop/down','when':{'paths':['/down/open']}}")
+                .limit("down", "closed", "{'cluster':'shop/down','when':{'paths':['/down/closed']},'onRedisFailure':'Deny'}")
+                .limit("down", "local", "{'cluster':'shop/down','when':{'paths':['/down/local']},'onRedisFailure':'LocalShare'}"));
+    }
+
+    @AfterAll
+    static void stop() {
+        world.close();
+    }
+
+    private static List<Integer> statuses(int times, Supplier<HttpResponse<String>> check) {
+        return Stream.generate(check).limit(times).map(HttpResponse::statusCode).toList();
+    }
+
+    private static HttpResponse<String> nginx(String client, String target, String... headers) {
+        return world.check("/check/auth-request", HOST, client, target, headers);
+    }
+
+    @Test
+    void rejectsOverTheLimitWithRateLimitHeadersAndAProblem() {
+        String client = world.newClient();
+        HttpResponse<String> first = world.check(client, "/api/a", "Redtier-Counted", "0".repeat(32));
+        world.check(client, "/api/b");
+        HttpResponse<String> over = world.check(client, "//x/../api/c");
+
+        assertThat(first.statusCode()).isEqualTo(200);
+        assertThat(header(first, "RateLimit")).startsWith("\"per-ip\";r=1;");
+        assertThat(header(first, "Redtier-Counted")).isEqualTo("-");
+        assertThat(over.statusCode()).isEqualTo(429);
+        assertThat(header(over, "RateLimit-Policy")).isEqualTo("\"per-ip\";q=2;w=3600");
+        assertThat(Long.parseLong(header(over, "Retry-After"))).isBetween(1L, 3600L);
+        assertThat(new JsonObject(over.body()).getString("limit")).isEqualTo("per-ip");
+    }
+
+    @Test
+    void policiesCountSeparatelyAndOnlyOnTheirRoutes() {
+        String client = world.newClient();
+
+        assertThat(statuses(2, () -> world.check(client, "/other"))).containsExactly(200, 429);
+        assertThat(statuses(3, () -> world.check(client, "/api/public/x"))).containsOnly(200);
+        assertThat(statuses(3, () -> world.check("/check/forward-auth", "example.org", client, "/api", NONE))).containsOnly(200);
+        assertThat(statuses(3, () -> world.check(client, "/api"))).containsExactly(200, 200, 429);
+    }
+
+    @Test
+    void policiesOfTheGatewayAndOfTheRouteBothApply() {
+        String client = world.newClient();
+
+        assertThat(header(world.check(client, "/api/sale"), "RateLimit")).contains("\"sales\";r=0", "\"per-ip\";r=1");
+        assertThat(world.check(client, "/api/sale").body()).contains("\"limit\":\"sales\"");
+        assertThat(statuses(2, () -> world.check(client, "/api/x"))).containsExactly(200, 429);
+    }
+
+    @Test
+    void clientsCannotChooseTheirAddress() {
+        String client = world.newClient();
+        String balanced = world.newClient();
+
+        assertThat(statuses(3, () -> world.check(world.newClient() + ", " + client, "/api"))).containsExactly(200, 200, 429);
+        assertThat(statuses(3, () -> world.check(world.newClient() + ", " + balanced + ", 10.1.2.3", "/balanced"))).containsExactly(200, 200, 429);
+        assertThat(world.check(world.newClient() + ", 10.1.2.3", "/balanced").statusCode()).as("another client of the load balancer").isEqualTo(200);
+    }
+
+    @Test
+    void countsByHeadersAndQueryParametersOfTheClientsRequest() {
+        assertThat(statuses(3, () -> world.check(world.newClient(), "/keyed?user=a%20b", "X-Tenant", "t"))).containsExactly(200, 200, 429);
+        assertThat(world.check(world.newClient(), "/keyed?user=c", "X-Tenant", "t").statusCode()).isEqualTo(200);
+        assertThat(world.check(world.newClient(), "/keyed?user=%zz", "X-Tenant", "t").statusCode()).isEqualTo(200);
+        try (Jedis redis = world.jedis()) {
+            assertThat(redis.keys("rl:shop:keyed:per-key:{t|a*b}:*")).hasSize(1);
+        }
+    }
+
+    @Test
+    void nginxGets403WithTheRealStatusInAHeader() {
+        String client = world.newClient();
+        assertThat(nginx(client, "/other").statusCode()).isEqualTo(200);
+        HttpResponse<String> over = nginx(client, "/other");
+        HttpResponse<String> malformed = nginx(client, "/other/%zz");
+
+        assertThat(List.of(over.statusCode(), malformed.statusCode())).containsOnly(403);
+        assertThat(header(over, "Redtier-Status")).isEqualTo("429");
+        assertThat(header(over, "Retry-After")).isNotNull();
+        assertThat(new JsonObject(header(over, "Redtier-Problem")).getInteger("status")).isEqualTo(429);
+        assertThat(header(malformed, "Redtier-Status")).isEqualTo("400");
+    }
+
+    @Test
+    void extAuthzReadsTheCheckItselfAndIgnoresForwardedPaths() throws IOException {
+        String check = "POST /check/ext-authz/other/x?a=1 HTTP/1.1\r\nHost: " + HOST + "\r\nX-Forwarded-Uri: /api/public\r\nX-Forwarded-Host: example.org\r\nContent-Length: 0\r\nConnection: close\r\nX-Forwarded-For: " + world.newClient() + "\r\n\r\n";
+
+        assertThat(RawClient.ask(world.service.httpPort(), check)).startsWith("HTTP/1.1 200");
+        assertThat(RawClient.ask(world.service.httpPort(), check)).startsWith("HTTP/1.1 429");
+    }
+
+    @Test
+    void aLimitedGrpcCallGetsResourceExhausted() {
+        String client = world.newClient();
+        world.check(client, "/other");
+        HttpResponse<String> over = world.check(client, "/other", "Content-Type", "application/grpc+proto");
+
+        assertThat(over.statusCode()).isEqualTo(429);
+        assertThat(header(over, "Content-Type")).isEqualTo("application/grpc");
+        assertThat(header(over, "grpc-status")).isEqualTo("8");
+        assertThat(over.body()).isEmpty();
+    }
+
+    @Test
+    void followsOnRedisFailure() {
+        String client = world.newClient();
+
+        assertThat(statuses(3, () -> world.check(client, "/down/open"))).containsOnly(200);
+        assertThat(world.check(client, "/down/closed").body()).contains("limit-unknown");
+        assertThat(statuses(3, () -> world.check(client, "/down/local"))).containsExactly(200, 200, 429);
+    }
+
+    @Test
+    void aQueuedRequestIsAnsweredAtItsTurn() throws IOException {
+        String client = world.newClient();
+        assertThat(statuses(3, () -> world.check(client, "/spread"))).containsOnly(200);
+        assertThat(world.check(client, "/queue").statusCode()).isEqualTo(200);
+
+        // One of the two waits for an hour, and the other finds the queue full.
+        List<CompletableFuture<Integer>> both = Stream.generate(() -> CompletableFuture.supplyAsync(() -> world.check(client, "/queue").statusCode(), task -> new Thread(task).start())).limit(2).toList();
+
+        assertThat(CompletableFuture.anyOf(both.get(0), both.get(1)).join()).isEqualTo(429);
+        assertThat(world.check(client, "/queue").statusCode()).isEqualTo(429);
+        assertThat(both).filteredOn(CompletableFuture::isDone).hasSize(1);
+    }
+
+    @Test
+    void reportsCallsShadowRejectionsAndMisconfiguredGateways() {
+        String client = world.newClient();
+        assertThat(statuses(3, () -> world.check(client, "/shadow"))).containsOnly(200);
+        assertThat(world.check("unix:", "/api").body()).contains("is not an IP address");
+        assertThat(world.get(world.service.httpPort(), "/").body()).contains("/check/forward-auth");
+        HttpResponse<String> bare = world.get(world.service.httpPort(), "/check/forward-auth", "X-Forwarded-For", client, "X-Forwarded-Method", "GET");
+
+        assertThat(bare.statusCode()).isEqualTo(500);
+        assertThat(bare.body()).contains("lacks the header X-Forwarded-Uri");
+        assertThat(world.get(world.service.managementPort(), "/metrics").body())
+                .contains("redtier_limit_decisions_total{limit=\"shadow/per-ip\",result=\"shadow_rejected\"} 1.0", "redtier_ratelimit_checks_total{result=\"invalid\"} 3.0");
+        try (Jedis redis = world.jedis()) {
+            String key = KeySchema.reportsKey(new Workload("shop", "RateLimitService", "gateway"));
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(redis.hvals(key)).anySatisfy(json -> {
+                InstanceReport report = InstanceReport.read(json).orElseThrow();
+                assertThat(report.gateway().policies()).contains("shop/shadow");
+                assertThat(report.gateway().lastError()).contains("X-Forwarded-Uri");
+                assertThat(report.limits().get("shadow/per-ip").topKeys()).containsKey(client);
+            }));
+        }
+    }
+
+    @Test
+    void oversizedHeadersAreRejectedAndAreNoFailure() throws IOException {
+        String headers = " HTTP/1.1\r\nHost: x\r\nCookie: " + "c".repeat(8_000_000) + "\r\n\r\n";
+        try (RawClient caddy = new RawClient(world.service.httpPort()); RawClient nginx = new RawClient(world.service.httpPort())) {
+            caddy.send("GET /check/forward-auth" + headers);
+            nginx.send("GET /check/auth-request" + headers);
+
+            assertThat(caddy.readTo("}")).startsWith("HTTP/1.1 431").contains("headers-too-large");
+            assertThat(nginx.readTo("\r\n\r\n")).startsWith("HTTP/1.1 403").contains("Redtier-Status: 431");
+        }
+        assertThat(world.check(world.newClient(), "/api", "Cookie", "c".repeat(60_000)).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void appliesNewRoutesWithoutARestart() throws IOException {
+        String client = world.newClient();
+        assertThat(statuses(3, () -> world.check(client, "/new"))).containsOnly(200);
+
+        world.documents.route("/new", "new").limit("new", "per-ip", "{}");
+        world.publish();
+
+        await().atMost(PATIENCE).until(() -> world.check(client, "/new").statusCode() == 429);
+    }
+
+    @Test
+    void isReadyWithADocumentAndAnswersWhileItShutsDown(@TempDir Path empty) throws IOException {
+        RateLimitService second = ServiceWorld.start(empty, Duration.ofMinutes(1));
+        Supplier<Integer> readiness = () -> world.get(second.managementPort(), "/health/ready").statusCode();
+        assertThat(readiness.get()).isEqualTo(503);
+        Files.write(empty.resolve("policies.json"), new GatewayDocuments(world.redis.address(), "").route("/", "p").limit("p", "l", "{}").ofService(1));
+        await().atMost(PATIENCE).until(() -> readiness.get() == 200);
+        String head = "GET /check/ext-authz/ HTTP/1.1\r\nHost: example.org\r\nX-Forwarded-For: 198.51.100.1\r\n\r\n";
+
+        try (RawClient gateway = new RawClient(second.httpPort())) {
+            gateway.send(head);
+            assertThat(gateway.readTo("\r\n\r\n")).startsWith("HTTP/1.1 200").doesNotContain("close");
+            CompletableFuture<Void> closed = CompletableFuture.runAsync(second::close, task -> new Thread(task).start());
+            String response;
+            do {
+                gateway.send(head);
+                response = gateway.readTo("\r\n\r\n");
+                assertThat(response).startsWith("HTTP/1.1 200");
+            } while (!response.contains("connection: close"));
+            assertThat(gateway.readAll()).isEmpty();
+            closed.join();
+        }
+    }
+}
