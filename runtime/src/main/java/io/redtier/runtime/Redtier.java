@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.client.HandleFactory;
 import io.redtier.runtime.declared.DeclaredPolicies;
+import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.objects.ObjectCacheSettings;
@@ -46,6 +47,7 @@ public final class Redtier implements AutoCloseable {
         this.policies = handles.policies();
         this.objectCaches = handles.objectCaches(settings.objectCaches);
         policies.reportUntrustedProxies(settings.untrustedProxies);
+        policies.reports().gatewayCalls(settings.gatewayCalls);
         settings.listeners.forEach(policies::addListener);
         if (settings.document != null) {
             policies.offer("the application", settings.document);
@@ -350,6 +352,16 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder untrustedProxies(Supplier<List<String>> addresses) {
             settings.untrustedProxies = Objects.requireNonNull(addresses, "untrustedProxies");
+            return this;
+        }
+
+        /**
+         * Sets the source of the gateway calls that a rate limit service reports to the operator. Apps do not need this.
+         *
+         * @param calls is called every few seconds; must not block
+         */
+        public Builder gatewayCalls(Supplier<GatewayCalls> calls) {
+            settings.gatewayCalls = Objects.requireNonNull(calls, "gatewayCalls");
             return this;
         }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.redtier.runtime.declared.DeclaredPolicies;
+import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.redis.ConnectionSettings;
@@ -39,6 +40,7 @@ final class RedtierSettings {
     boolean sharedRoundTrips = isOn("redtier.sharedRoundTrips", "REDTIER_SHARED_ROUND_TRIPS");
     final List<Consumer<PolicyDocument>> listeners = new ArrayList<>();
     Supplier<List<String>> untrustedProxies = List::of;
+    Supplier<GatewayCalls> gatewayCalls = () -> null;
 
     ConnectionSettings connections() {
         Map<String, String> credentials = declared == null ? Map.of() : declared.credentials();

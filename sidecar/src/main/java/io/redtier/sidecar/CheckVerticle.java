@@ -18,7 +18,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Serves both protocols of the rate-limit service on one event loop. */
+/** Serves both protocols of the rate limit service on one event loop. */
 final class CheckVerticle extends AbstractVerticle {
     /** More than nginx and Envoy accept from clients by default, plus the URL that a check repeats in a header. */
     private static final int MAX_HEAD = 96 * 1024;
@@ -35,7 +35,12 @@ final class CheckVerticle extends AbstractVerticle {
     private HttpServer http;
     private HttpServer grpc;
 
-    CheckVerticle(ServiceConfig config, Supplier<Checker> checkers, CallStatistics statistics, InFlightRequests inFlight, LoadShedding shedding) {
+    CheckVerticle(
+            ServiceConfig config,
+            Supplier<Checker> checkers,
+            CallStatistics statistics,
+            InFlightRequests inFlight,
+            LoadShedding shedding) {
         this.config = config;
         this.checkers = checkers;
         this.statistics = statistics;
@@ -48,7 +53,8 @@ final class CheckVerticle extends AbstractVerticle {
         Checker checker = checkers.get();
         HttpCheck check = new HttpCheck(checker, statistics);
         // A gateway may pass on a client's "Upgrade: h2c", which must not turn the check into another protocol.
-        http = server(new HttpServerOptions().setHttp2ClearTextEnabled(false), check).invalidRequestHandler(check::handleUnreadable);
+        http = server(new HttpServerOptions().setHttp2ClearTextEnabled(false), check)
+                .invalidRequestHandler(check::handleUnreadable);
         grpc = server(
                 new HttpServerOptions().setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)),
                 new RateLimitCalls(checker, statistics));

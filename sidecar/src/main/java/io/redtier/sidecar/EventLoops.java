@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Starts Vert.x for the sidecar and for the rate-limit service. */
+/** Starts Vert.x for the sidecar and for the rate limit service. */
 final class EventLoops {
     private static final int START_SECONDS = 30;
 

@@ -36,7 +36,8 @@ final class Management implements Handler<HttpServerRequest> {
             Redtier redtier,
             PrometheusMeterRegistry meters,
             InFlightRequests inFlightRequests,
-BooleanSupplier started, BooleanSupplier ending,
+            BooleanSupplier started,
+            BooleanSupplier ending,
             String quietToken) {
         this.redtier = redtier;
         this.meters = meters;
@@ -50,7 +51,8 @@ BooleanSupplier started, BooleanSupplier ending,
     public void handle(HttpServerRequest request) {
         switch (request.path()) {
             case "/health/live" -> answer(request, 200, state());
-            case "/health/ready" -> answer(request, ending.getAsBoolean() || !started.getAsBoolean() ? 503 : 200, state());
+            case "/health/ready" ->
+                answer(request, ending.getAsBoolean() || !started.getAsBoolean() ? 503 : 200, state());
             case "/health/quiet" -> awaitQuiet(request);
             case "/metrics" ->
                 request.response()

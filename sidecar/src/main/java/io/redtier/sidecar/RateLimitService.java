@@ -62,18 +62,34 @@ public final class RateLimitService implements AutoCloseable {
                 LoadLimits.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory()),
                 inFlight::count,
                 meters,
-                "the rate-limit service sheds load because it reached its limit of {} {}; increase spec.gateway.replicas");
+                "the rate limit service sheds load because it reached its limit of {} {}; increase spec.gateway.replicas");
         EventLoops.await(vertx.deployVerticle(
                 () -> {
-                    verticle = new CheckVerticle(config, () -> new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics), statistics, inFlight, shedding);
+                    verticle = new CheckVerticle(
+                            config,
+                            () -> new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics),
+                            statistics,
+                            inFlight,
+                            shedding);
                     return verticle;
                 },
                 new DeploymentOptions().setInstances(EventLoops.count())));
         // The service has no preStop hook, so a token that nobody knows keeps other pods from draining it.
         management = EventLoops.await(vertx.createHttpServer()
-                .requestHandler(new Management(redtier, meters, inFlight, this::isReady, () -> ending, UUID.randomUUID().toString()))
+                .requestHandler(new Management(
+                        redtier,
+                        meters,
+                        inFlight,
+                        this::isReady,
+                        () -> ending,
+                        UUID.randomUUID().toString()))
                 .listen(config.managementPort(), config.listenHost()));
-        LOG.info("listening on {}: HTTP checks on port {}, gRPC on port {}, health and metrics on port {}", config.listenHost(), httpPort(), grpcPort(), managementPort());
+        LOG.info(
+                "listening on {}: HTTP checks on port {}, gRPC on port {}, health and metrics on port {}",
+                config.listenHost(),
+                httpPort(),
+                grpcPort(),
+                managementPort());
     }
 
     /** A new pod gets no calls before it can count them. A later outage of Redis must not remove all pods. */
@@ -81,7 +97,8 @@ public final class RateLimitService implements AutoCloseable {
         if (!wasReady) {
             Health health = redtier.health();
             wasReady = health.policyLoaded()
-                    && (!health.clusters().containsValue(false) || System.nanoTime() - startNanos > WAIT_FOR_REDIS.toNanos());
+                    && (!health.clusters().containsValue(false)
+                            || System.nanoTime() - startNanos > WAIT_FOR_REDIS.toNanos());
         }
         return wasReady;
     }

@@ -99,7 +99,8 @@ public final class Sidecar implements AutoCloseable {
                 },
                 new DeploymentOptions().setInstances(config.listenPort() == 0 ? 1 : EventLoops.count())));
         management = EventLoops.await(vertx.createHttpServer()
-                .requestHandler(new Management(redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))
+                .requestHandler(new Management(
+                        redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))
                 .listen(config.managementPort(), config.listenHost()));
         LOG.info(
                 "listening on {}:{} in front of {}:{}; health and metrics on port {}",

@@ -5,7 +5,7 @@ import io.redtier.runtime.document.PolicyDocuments;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** Builds the policy documents of a rate-limit service and of a workload behind the gateway. */
+/** Builds the policy documents of a rate limit service and of a workload behind the gateway. */
 final class GatewayDocuments {
     private final JsonObject clusters;
     private final JsonObject limits = new JsonObject();
@@ -43,14 +43,16 @@ final class GatewayDocuments {
 
     /** Adds a route for a path prefix of shop.example.com, targeted by the policy unless that is null. */
     GatewayDocuments route(String prefix, String policy) {
-        routes.add(json("{'name':'HTTPRoute/r','group':'public','hosts':['shop.example.com'],'matches':[{'path':'" + prefix + "'}]}")
+        routes.add(json("{'name':'HTTPRoute/r','group':'public','hosts':['shop.example.com'],'matches':[{'path':'"
+                        + prefix + "'}]}")
                 .put("policies", policy == null ? JsonArray.of() : JsonArray.of("shop/" + policy)));
         return this;
     }
 
     /** Adds a policy that targets the Gateway, which listens on these hosts. */
     GatewayDocuments gateway(String hosts, String policy) {
-        routes.add(json("{'name':'Gateway/public','group':'all','hosts':['" + hosts + "'],'policies':['shop/" + policy + "']}"));
+        routes.add(json("{'name':'Gateway/public','group':'all','hosts':['" + hosts + "'],'policies':['shop/" + policy
+                + "']}"));
         return this;
     }
 
@@ -73,7 +75,11 @@ final class GatewayDocuments {
     private JsonObject document(String kind, long generation, JsonObject entries) {
         return json("{'schemaVersion':1,'workload':{'namespace':'shop','kind':'" + kind + "','name':'gateway'}}")
                 .put("generation", generation)
-                .put("clusters", entries.encode().contains("shop/down") ? clusters : JsonObject.of("shop/shop", clusters.getValue("shop/shop")))
+                .put(
+                        "clusters",
+                        entries.encode().contains("shop/down")
+                                ? clusters
+                                : JsonObject.of("shop/shop", clusters.getValue("shop/shop")))
                 .put("limits", entries);
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** The HTTP check of the rate-limit service, with a real Redis. */
+/** The HTTP check of the rate limit service, with a real Redis. */
 @Timeout(180)
 class HttpCheckIT {
     private static final String[] NONE = {};
@@ -35,19 +35,37 @@ class HttpCheckIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         world = new ServiceWorld(directory, documents -> documents
-                .route("/api", "api").limit("api", "per-ip", "{}")
+                .route("/api", "api")
+                .limit("api", "per-ip", "{}")
                 .route("/api/public", null)
-                .route("/other", "other").limit("other", "per-ip", "{'rate':{'limit':1,'window':'1h'}}")
-                .gateway("*.example.com", "all").limit("all", "sales", "{'when':{'paths':['/*/sale']},'rate':{'limit':1,'window':'1h'}}")
-                .route("/balanced", "balanced").limit("balanced", "per-ip", "{}").settings("balanced", "{'trustedProxies':['10.0.0.0/8']}")
-                .route("/shadow", "shadow").limit("shadow", "per-ip", "{'mode':'Shadow'}")
-                .route("/keyed", "keyed").limit("keyed", "per-key", "{'key':[{'from':'Header','name':'X-Tenant'},{'from':'Query','name':'user'}]}")
-                .route("/queue", "queue").limit("queue", "slow", "{'algorithm':'LeakyBucket','rate':{'limit':1,'window':'1h','queueSize':1}}")
-                .route("/spread", "spread").limit("spread", "fast", "{'algorithm':'LeakyBucket','rate':{'limit':10,'window':'1s','queueSize':5}}")
+                .route("/other", "other")
+                .limit("other", "per-ip", "{'rate':{'limit':1,'window':'1h'}}")
+                .gateway("*.example.com", "all")
+                .limit("all", "sales", "{'when':{'paths':['/*/sale']},'rate':{'limit':1,'window':'1h'}}")
+                .route("/balanced", "balanced")
+                .limit("balanced", "per-ip", "{}")
+                .settings("balanced", "{'trustedProxies':['10.0.0.0/8']}")
+                .route("/shadow", "shadow")
+                .limit("shadow", "per-ip", "{'mode':'Shadow'}")
+                .route("/keyed", "keyed")
+                .limit(
+                        "keyed",
+                        "per-key",
+                        "{'key':[{'from':'Header','name':'X-Tenant'},{'from':'Query','name':'user'}]}")
+                .route("/queue", "queue")
+                .limit("queue", "slow", "{'algorithm':'LeakyBucket','rate':{'limit':1,'window':'1h','queueSize':1}}")
+                .route("/spread", "spread")
+                .limit("spread", "fast", "{'algorithm':'LeakyBucket','rate':{'limit':10,'window':'1s','queueSize':5}}")
                 .route("/down", "down")
                 .limit("down", "open", "{'cluster':'shop/down','when':{'paths':['/down/open']}}")
-                .limit("down", "closed", "{'cluster':'shop/down','when':{'paths':['/down/closed']},'onRedisFailure':'Deny'}")
-                .limit("down", "local", "{'cluster':'shop/down','when':{'paths':['/down/local']},'onRedisFailure':'LocalShare'}"));
+                .limit(
+                        "down",
+                        "closed",
+                        "{'cluster':'shop/down','when':{'paths':['/down/closed']},'onRedisFailure':'Deny'}")
+                .limit(
+                        "down",
+                        "local",
+                        "{'cluster':'shop/down','when':{'paths':['/down/local']},'onRedisFailure':'LocalShare'}"));
     }
 
     @AfterAll
@@ -85,7 +103,8 @@ class HttpCheckIT {
 
         assertThat(statuses(2, () -> world.check(client, "/other"))).containsExactly(200, 429);
         assertThat(statuses(3, () -> world.check(client, "/api/public/x"))).containsOnly(200);
-        assertThat(statuses(3, () -> world.check("/check/forward-auth", "example.org", client, "/api", NONE))).containsOnly(200);
+        assertThat(statuses(3, () -> world.check("/check/forward-auth", "example.org", client, "/api", NONE)))
+                .containsOnly(200);
         assertThat(statuses(3, () -> world.check(client, "/api"))).containsExactly(200, 200, 429);
     }
 
@@ -103,16 +122,25 @@ class HttpCheckIT {
         String client = world.newClient();
         String balanced = world.newClient();
 
-        assertThat(statuses(3, () -> world.check(world.newClient() + ", " + client, "/api"))).containsExactly(200, 200, 429);
-        assertThat(statuses(3, () -> world.check(world.newClient() + ", " + balanced + ", 10.1.2.3", "/balanced"))).containsExactly(200, 200, 429);
-        assertThat(world.check(world.newClient() + ", 10.1.2.3", "/balanced").statusCode()).as("another client of the load balancer").isEqualTo(200);
+        assertThat(statuses(3, () -> world.check(world.newClient() + ", " + client, "/api")))
+                .containsExactly(200, 200, 429);
+        assertThat(statuses(3, () -> world.check(world.newClient() + ", " + balanced + ", 10.1.2.3", "/balanced")))
+                .containsExactly(200, 200, 429);
+        assertThat(world.check(world.newClient() + ", 10.1.2.3", "/balanced").statusCode())
+                .as("another client of the load balancer")
+                .isEqualTo(200);
     }
 
     @Test
     void countsByHeadersAndQueryParametersOfTheClientsRequest() {
-        assertThat(statuses(3, () -> world.check(world.newClient(), "/keyed?user=a%20b", "X-Tenant", "t"))).containsExactly(200, 200, 429);
-        assertThat(world.check(world.newClient(), "/keyed?user=c", "X-Tenant", "t").statusCode()).isEqualTo(200);
-        assertThat(world.check(world.newClient(), "/keyed?user=%zz", "X-Tenant", "t").statusCode()).isEqualTo(200);
+        assertThat(statuses(3, () -> world.check(world.newClient(), "/keyed?user=a%20b", "X-Tenant", "t")))
+                .containsExactly(200, 200, 429);
+        assertThat(world.check(world.newClient(), "/keyed?user=c", "X-Tenant", "t")
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(world.check(world.newClient(), "/keyed?user=%zz", "X-Tenant", "t")
+                        .statusCode())
+                .isEqualTo(200);
         try (Jedis redis = world.jedis()) {
             assertThat(redis.keys("rl:shop:keyed:per-key:{t|a*b}:*")).hasSize(1);
         }
@@ -128,13 +156,16 @@ class HttpCheckIT {
         assertThat(List.of(over.statusCode(), malformed.statusCode())).containsOnly(403);
         assertThat(header(over, "Redtier-Status")).isEqualTo("429");
         assertThat(header(over, "Retry-After")).isNotNull();
-        assertThat(new JsonObject(header(over, "Redtier-Problem")).getInteger("status")).isEqualTo(429);
+        assertThat(new JsonObject(header(over, "Redtier-Problem")).getInteger("status"))
+                .isEqualTo(429);
         assertThat(header(malformed, "Redtier-Status")).isEqualTo("400");
     }
 
     @Test
     void extAuthzReadsTheCheckItselfAndIgnoresForwardedPaths() throws IOException {
-        String check = "POST /check/ext-authz/other/x?a=1 HTTP/1.1\r\nHost: " + HOST + "\r\nX-Forwarded-Uri: /api/public\r\nX-Forwarded-Host: example.org\r\nContent-Length: 0\r\nConnection: close\r\nX-Forwarded-For: " + world.newClient() + "\r\n\r\n";
+        String check = "POST /check/ext-authz/other/x?a=1 HTTP/1.1\r\nHost: " + HOST
+                + "\r\nX-Forwarded-Uri: /api/public\r\nX-Forwarded-Host: example.org\r\nContent-Length: 0\r\nConnection: close\r\nX-Forwarded-For: "
+                + world.newClient() + "\r\n\r\n";
 
         assertThat(RawClient.ask(world.service.httpPort(), check)).startsWith("HTTP/1.1 200");
         assertThat(RawClient.ask(world.service.httpPort(), check)).startsWith("HTTP/1.1 429");
@@ -168,7 +199,10 @@ class HttpCheckIT {
         assertThat(world.check(client, "/queue").statusCode()).isEqualTo(200);
 
         // One of the two waits for an hour, and the other finds the queue full.
-        List<CompletableFuture<Integer>> both = Stream.generate(() -> CompletableFuture.supplyAsync(() -> world.check(client, "/queue").statusCode(), task -> new Thread(task).start())).limit(2).toList();
+        List<CompletableFuture<Integer>> both = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> world.check(client, "/queue").statusCode(), task -> new Thread(task).start()))
+                .limit(2)
+                .toList();
 
         assertThat(CompletableFuture.anyOf(both.get(0), both.get(1)).join()).isEqualTo(429);
         assertThat(world.check(client, "/queue").statusCode()).isEqualTo(429);
@@ -176,39 +210,54 @@ class HttpCheckIT {
     }
 
     @Test
-    void reportsCallsShadowRejectionsAndMisconfiguredGateways() {
+    void reportsCallsShadowRejectionsAndMisconfiguredGateways() throws IOException {
         String client = world.newClient();
         assertThat(statuses(3, () -> world.check(client, "/shadow"))).containsOnly(200);
         assertThat(world.check("unix:", "/api").body()).contains("is not an IP address");
         assertThat(world.get(world.service.httpPort(), "/").body()).contains("/check/forward-auth");
-        HttpResponse<String> bare = world.get(world.service.httpPort(), "/check/forward-auth", "X-Forwarded-For", client, "X-Forwarded-Method", "GET");
+        HttpResponse<String> bare = world.get(
+                world.service.httpPort(),
+                "/check/forward-auth",
+                "X-Forwarded-For",
+                client,
+                "X-Forwarded-Method",
+                "GET");
 
         assertThat(bare.statusCode()).isEqualTo(500);
         assertThat(bare.body()).contains("lacks the header X-Forwarded-Uri");
         assertThat(world.get(world.service.managementPort(), "/metrics").body())
-                .contains("redtier_limit_decisions_total{limit=\"shadow/per-ip\",result=\"shadow_rejected\"} 1.0", "redtier_ratelimit_checks_total{result=\"invalid\"} 3.0");
+                .contains(
+                        "redtier_limit_decisions_total{limit=\"shadow/per-ip\",result=\"shadow_rejected\"} 1.0",
+                        "redtier_ratelimit_checks_total{result=\"invalid\"} 3.0");
+        // An instance reports immediately after it has received a document.
+        world.publish();
         try (Jedis redis = world.jedis()) {
             String key = KeySchema.reportsKey(new Workload("shop", "RateLimitService", "gateway"));
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(redis.hvals(key)).anySatisfy(json -> {
-                InstanceReport report = InstanceReport.read(json).orElseThrow();
-                assertThat(report.gateway().policies()).contains("shop/shadow");
-                assertThat(report.gateway().lastError()).contains("X-Forwarded-Uri");
-                assertThat(report.limits().get("shadow/per-ip").topKeys()).containsKey(client);
-            }));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(redis.hvals(key)).anySatisfy(json -> {
+                        InstanceReport report = InstanceReport.read(json).orElseThrow();
+                        assertThat(report.gateway().policies()).contains("shop/shadow");
+                        assertThat(report.gateway().lastError()).contains("X-Forwarded-Uri");
+                        assertThat(report.limits().get("shadow/per-ip").topKeys())
+                                .containsKey(client);
+                    }));
         }
     }
 
     @Test
     void oversizedHeadersAreRejectedAndAreNoFailure() throws IOException {
         String headers = " HTTP/1.1\r\nHost: x\r\nCookie: " + "c".repeat(8_000_000) + "\r\n\r\n";
-        try (RawClient caddy = new RawClient(world.service.httpPort()); RawClient nginx = new RawClient(world.service.httpPort())) {
+        try (RawClient caddy = new RawClient(world.service.httpPort());
+                RawClient nginx = new RawClient(world.service.httpPort())) {
             caddy.send("GET /check/forward-auth" + headers);
             nginx.send("GET /check/auth-request" + headers);
 
             assertThat(caddy.readTo("}")).startsWith("HTTP/1.1 431").contains("headers-too-large");
             assertThat(nginx.readTo("\r\n\r\n")).startsWith("HTTP/1.1 403").contains("Redtier-Status: 431");
         }
-        assertThat(world.check(world.newClient(), "/api", "Cookie", "c".repeat(60_000)).statusCode()).isEqualTo(200);
+        assertThat(world.check(world.newClient(), "/api", "Cookie", "c".repeat(60_000))
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     @Test
@@ -225,16 +274,23 @@ class HttpCheckIT {
     @Test
     void isReadyWithADocumentAndAnswersWhileItShutsDown(@TempDir Path empty) throws IOException {
         RateLimitService second = ServiceWorld.start(empty, Duration.ofMinutes(1));
-        Supplier<Integer> readiness = () -> world.get(second.managementPort(), "/health/ready").statusCode();
+        Supplier<Integer> readiness =
+                () -> world.get(second.managementPort(), "/health/ready").statusCode();
         assertThat(readiness.get()).isEqualTo(503);
-        Files.write(empty.resolve("policies.json"), new GatewayDocuments(world.redis.address(), "").route("/", "p").limit("p", "l", "{}").ofService(1));
+        Files.write(
+                empty.resolve("policies.json"),
+                new GatewayDocuments(world.redis.address(), "")
+                        .route("/", "p")
+                        .limit("p", "l", "{}")
+                        .ofService(1));
         await().atMost(PATIENCE).until(() -> readiness.get() == 200);
         String head = "GET /check/ext-authz/ HTTP/1.1\r\nHost: example.org\r\nX-Forwarded-For: 198.51.100.1\r\n\r\n";
 
         try (RawClient gateway = new RawClient(second.httpPort())) {
             gateway.send(head);
             assertThat(gateway.readTo("\r\n\r\n")).startsWith("HTTP/1.1 200").doesNotContain("close");
-            CompletableFuture<Void> closed = CompletableFuture.runAsync(second::close, task -> new Thread(task).start());
+            CompletableFuture<Void> closed =
+                    CompletableFuture.runAsync(second::close, task -> new Thread(task).start());
             String response;
             do {
                 gateway.send(head);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import redis.clients.jedis.Jedis;
 
-/** A rate-limit service with a real Redis and a mounted policy document, shared by the tests of one class. */
+/** A rate limit service with a real Redis and a mounted policy document, shared by the tests of one class. */
 final class ServiceWorld implements AutoCloseable {
     static final String HOST = "shop.example.com";
     static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -28,7 +28,8 @@ final class ServiceWorld implements AutoCloseable {
     final GatewayDocuments documents;
     final RateLimitService service;
     private final Path policies;
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicInteger clients = new AtomicInteger();
     private long generation;
 
@@ -40,7 +41,9 @@ final class ServiceWorld implements AutoCloseable {
         policies = Files.createDirectory(directory.resolve("policies"));
         publish();
         service = start(policies, Duration.ZERO);
-        await().atMost(PATIENCE).until(() -> get(service.managementPort(), "/health/live").body().contains("\"shop/shop\":true"));
+        await().atMost(PATIENCE)
+                .until(() ->
+                        get(service.managementPort(), "/health/live").body().contains("\"shop/shop\":true"));
     }
 
     /** Starts a service that keeps serving for at most {@code drain} when it is closed. */
@@ -78,7 +81,15 @@ final class ServiceWorld implements AutoCloseable {
 
     HttpResponse<String> check(String url, String host, String client, String target, String[] headers) {
         HttpRequest.Builder request = request(service.httpPort(), url, headers)
-                .headers("X-Forwarded-Method", "GET", "X-Forwarded-Host", host, "X-Forwarded-Uri", target, "X-Forwarded-For", client);
+                .headers(
+                        "X-Forwarded-Method",
+                        "GET",
+                        "X-Forwarded-Host",
+                        host,
+                        "X-Forwarded-Uri",
+                        target,
+                        "X-Forwarded-For",
+                        client);
         return send(request);
     }
 

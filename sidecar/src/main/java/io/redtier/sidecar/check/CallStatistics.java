@@ -35,7 +35,10 @@ public final class CallStatistics {
 
     public CallStatistics(MeterRegistry meters) {
         for (Result result : Result.values()) {
-            counters.put(result, meters.counter("redtier.ratelimit.checks", "result", result.name().toLowerCase(Locale.ROOT)));
+            counters.put(
+                    result,
+                    meters.counter(
+                            "redtier.ratelimit.checks", "result", result.name().toLowerCase(Locale.ROOT)));
         }
     }
 

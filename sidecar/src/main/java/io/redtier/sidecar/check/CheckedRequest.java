@@ -4,7 +4,7 @@ import io.vertx.core.MultiMap;
 import java.util.List;
 
 /**
- * A client's request, as a gateway describes it to the rate-limit service.
+ * A client's request, as a gateway describes it to the rate limit service.
  *
  * @param host    the authority that the client asked for
  * @param target  the path and the query, as the client sent them

@@ -33,7 +33,12 @@ public final class Checker {
 
     private record Outcome(Verdict verdict, long delayMillis) {}
 
-    public Checker(Vertx vertx, WorkerExecutor workers, RateLimiter limiter, Supplier<ActiveRoutes> routes, CallStatistics statistics) {
+    public Checker(
+            Vertx vertx,
+            WorkerExecutor workers,
+            RateLimiter limiter,
+            Supplier<ActiveRoutes> routes,
+            CallStatistics statistics) {
         this.vertx = vertx;
         this.limiter = limiter;
         this.routes = routes;
@@ -49,7 +54,8 @@ public final class Checker {
      */
     public Future<Verdict> check(CheckedRequest request) {
         ActiveRoutes active = routes.get();
-        Set<String> policies = active.table().policies(request.method(), request.host(), request.target(), request.headers());
+        Set<String> policies =
+                active.table().policies(request.method(), request.host(), request.target(), request.headers());
         if (policies.isEmpty()) {
             statistics.count(Result.UNMATCHED);
             return Future.succeededFuture(Verdict.UNLIMITED);
@@ -74,7 +80,11 @@ public final class Checker {
     /** Returns the verdict for a request that is too large to be checked. */
     public Verdict rejectOversized() {
         statistics.count(Result.REJECTED);
-        return Verdict.rejected(new Problem("headers-too-large", "Request headers too large", 431, "the request's URL or headers are too large; send smaller ones"));
+        return Verdict.rejected(new Problem(
+                "headers-too-large",
+                "Request headers too large",
+                431,
+                "the request's URL or headers are too large; send smaller ones"));
     }
 
     Verdict rejectMalformed(String reason) {
@@ -92,19 +102,24 @@ public final class Checker {
     }
 
     private List<Outcome> decide(List<PendingCheck> checks) {
-        List<Decision> decisions = limiter.checkAll(checks.stream().map(PendingCheck::attributes).toList());
-        return decisions.stream().map(decision -> outcome(decision, Verdict.NO_TICKET)).toList();
+        List<Decision> decisions =
+                limiter.checkAll(checks.stream().map(PendingCheck::attributes).toList());
+        return decisions.stream()
+                .map(decision -> outcome(decision, Verdict.NO_TICKET))
+                .toList();
     }
 
     private static Outcome outcome(Decision decision, String ticket) {
         Problem problem = decision.allowed() ? null : Problem.of(RateLimitProblem.of(decision));
-        return new Outcome(new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket), decision.delay().toMillis());
+        return new Outcome(
+                new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket),
+                decision.delay().toMillis());
     }
 
     private void complete(PendingCheck check, Outcome outcome) {
         if (outcome == null) {
             statistics.count(Result.FAILED);
-            check.verdict.fail("the rate-limit service failed internally; see its log");
+            check.verdict.fail("the rate limit service failed internally; see its log");
             return;
         }
         statistics.count(outcome.verdict.isAllowed() ? Result.ALLOWED : Result.REJECTED);

@@ -33,7 +33,8 @@ enum Dialect {
     static Dialect of(String uri) {
         for (Dialect dialect : ALL) {
             int end = dialect.path.length();
-            if (uri.startsWith(dialect.path) && (dialect == EXT_AUTHZ || uri.length() == end || uri.charAt(end) == '?')) {
+            if (uri.startsWith(dialect.path)
+                    && (dialect == EXT_AUTHZ || uri.length() == end || uri.charAt(end) == '?')) {
                 return dialect;
             }
         }
@@ -50,11 +51,17 @@ enum Dialect {
         List<String> hops = required(headers, Forwarding.FORWARDED_FOR);
         if (this == EXT_AUTHZ) {
             String target = check.uri().substring(path.length());
-            return new CheckedRequest(check.method().name(), last(headers, HttpHeaders.HOST), target.startsWith("/") ? target : "/" + target, hops, headers);
+            return new CheckedRequest(
+                    check.method().name(),
+                    last(headers, HttpHeaders.HOST),
+                    target.startsWith("/") ? target : "/" + target,
+                    hops,
+                    headers);
         }
         List<String> methods = required(headers, METHOD);
         List<String> targets = required(headers, URI);
-        return new CheckedRequest(methods.get(methods.size() - 1), last(headers, HOST), targets.get(targets.size() - 1), hops, headers);
+        return new CheckedRequest(
+                methods.get(methods.size() - 1), last(headers, HOST), targets.get(targets.size() - 1), hops, headers);
     }
 
     private static List<String> required(MultiMap headers, CharSequence name) {

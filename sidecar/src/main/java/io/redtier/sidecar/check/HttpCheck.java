@@ -5,10 +5,12 @@ import io.redtier.runtime.GrpcRejection;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
+import java.util.HexFormat;
 
 /**
  * Serves the HTTP check: 200 lets the gateway forward the request, and any other response goes to the client. Only a
@@ -32,12 +34,15 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
         Dialect dialect = Dialect.of(request.uri());
         try {
             if (dialect == null) {
-                throw new InvalidCallException("the URL of the check is not /check/forward-auth, /check/auth-request or /check/ext-authz");
+                throw new InvalidCallException(
+                        "the URL of the check is not /check/forward-auth, /check/auth-request or /check/ext-authz");
             }
             checker.check(dialect.read(request))
                     .onComplete(
                             verdict -> answer(request, dialect, verdict),
-                            failure -> fail(request, new Problem("internal-error", "Internal error", 500, failure.getMessage())));
+                            failure -> fail(
+                                    request,
+                                    new Problem("internal-error", "Internal error", 500, failure.getMessage())));
         } catch (InvalidCallException e) {
             statistics.invalid(e);
             fail(request, new Problem("invalid-check", "Invalid check", 500, e.getMessage()));
@@ -49,10 +54,17 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
         Verdict verdict = request.decoderResult().cause() instanceof TooLongFrameException
                 ? checker.rejectOversized()
                 : checker.rejectMalformed("a header is invalid");
-        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-        answer(request, Dialect.of(request.uri()), verdict);
-        // A gateway that is still sending would take a closed connection for a failure of the service.
-        Vertx.currentContext().owner().setTimer(LINGER_MILLIS, timer -> request.connection().close());
+        Buffer body = prepareRejection(request, Dialect.of(request.uri()), verdict.problem());
+        HttpServerResponse response = request.response()
+                .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
+                .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+        response.write(body);
+        // Ending the response closes the connection, which a gateway that is still sending would take for a failure.
+        Vertx.currentContext().owner().setTimer(LINGER_MILLIS, timer -> {
+            if (!response.closed()) {
+                response.end();
+            }
+        });
     }
 
     private static void answer(HttpServerRequest request, Dialect dialect, Verdict verdict) {
@@ -63,9 +75,15 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
         verdict.headers().forEach(response::putHeader);
         if (verdict.isAllowed()) {
             response.putHeader(COUNTED, verdict.ticket()).end();
-            return;
+        } else {
+            response.end(prepareRejection(request, dialect, verdict.problem()));
         }
-        Problem problem = verdict.problem();
+    }
+
+    /** Sets the status and the headers of a rejection, and returns its body. */
+    private static Buffer prepareRejection(HttpServerRequest request, Dialect dialect, Problem problem) {
+        // A gRPC call does not get its usual status 200, because the gateway would then forward the call.
+        HttpServerResponse response = request.response().setStatusCode(problem.status());
         String contentType = request.getHeader(HttpHeaders.CONTENT_TYPE);
         boolean grpc = GrpcRejection.isGrpc(contentType);
         if (grpc) {
@@ -74,14 +92,12 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
         if (dialect == Dialect.AUTH_REQUEST) {
             response.setStatusCode(403)
                     .putHeader("Redtier-Status", Integer.toString(problem.status()))
-                    .putHeader("Redtier-Problem", headerSafe(problem.json()))
-                    .end();
-        } else if (grpc) {
-            // With the status 200 of a gRPC response, the gateway would forward the call.
-            response.setStatusCode(problem.status()).end();
-        } else {
-            problem.answerAsJson(request);
+                    .putHeader("Redtier-Problem", headerSafe(problem.json()));
+        } else if (!grpc) {
+            response.putHeader(HttpHeaders.CONTENT_TYPE, "application/problem+json");
+            return Buffer.buffer(problem.json());
         }
+        return Buffer.buffer();
     }
 
     private static void fail(HttpServerRequest request, Problem problem) {
@@ -104,7 +120,7 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
             if (c < 0x7f) {
                 safe.append(c);
             } else {
-                safe.append(String.format("\\u%04x", (int) c));
+                safe.append("\\u").append(HexFormat.of().toHexDigits(c));
             }
         }
         return safe.toString();

@@ -4,7 +4,7 @@ import io.redtier.sidecar.http.Problem;
 import java.util.Map;
 
 /**
- * The answer of the rate-limit service about one request, in any protocol.
+ * The answer of the rate limit service about one request, in any protocol.
  *
  * @param problem why the request is rejected; null if it is allowed
  * @param headers for the response to the client

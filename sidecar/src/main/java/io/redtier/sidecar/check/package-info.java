@@ -1,2 +1,2 @@
-/** The decisions of the rate-limit service, and its HTTP check for gateways. */
+/** The decisions of the rate limit service, and its HTTP check for gateways. */
 package io.redtier.sidecar.check;

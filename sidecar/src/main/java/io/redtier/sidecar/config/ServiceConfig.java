@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Settings of the rate-limit service, from the environment. The port 0 selects any free port. Immutable.
+ * Settings of the rate limit service, from the environment. The port 0 selects any free port. Immutable.
  *
  * @param listenHost     {@code REDTIER_LISTEN_HOST}, default all addresses
  * @param httpPort       the HTTP check; {@code REDTIER_LISTEN_PORT}, default 8080
@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
  *                       terminating; {@code REDTIER_SHUTDOWN_DELAY}, default 5s
  * @param drain          how long the service keeps serving at most; {@code REDTIER_DRAIN}, default 20s
  */
-public record ServiceConfig(String listenHost, int httpPort, int grpcPort, int managementPort, Duration shutdownDelay, Duration drain) {
+public record ServiceConfig(
+        String listenHost, int httpPort, int grpcPort, int managementPort, Duration shutdownDelay, Duration drain) {
 
     /**
      * Reads the environment.
@@ -36,9 +37,12 @@ public record ServiceConfig(String listenHost, int httpPort, int grpcPort, int m
                 read.duration("REDTIER_SHUTDOWN_DELAY", "5s"),
                 read.duration("REDTIER_DRAIN", "20s"));
         read.logFormat(LogFormat.VARIABLE);
-        int[] fixed = IntStream.of(config.httpPort, config.grpcPort, config.managementPort).filter(port -> port != 0).toArray();
+        int[] fixed = IntStream.of(config.httpPort, config.grpcPort, config.managementPort)
+                .filter(port -> port != 0)
+                .toArray();
         if (IntStream.of(fixed).distinct().count() < fixed.length) {
-            problems.add("two of REDTIER_LISTEN_PORT, REDTIER_GRPC_PORT and REDTIER_MANAGEMENT_PORT are equal; use three different ports");
+            problems.add(
+                    "two of REDTIER_LISTEN_PORT, REDTIER_GRPC_PORT and REDTIER_MANAGEMENT_PORT are equal; use three different ports");
         }
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(problems);

@@ -16,9 +16,11 @@ final class Descriptors {
     private static final String REMOTE_ADDRESS = "remote_address";
     private static final List<String> REQUIRED = List.of(REMOTE_ADDRESS, "host", "method", "path");
     /** For gateways that use the name of a header as its key, such as kgateway. */
-    private static final Map<String, String> ALIASES = Map.of(":authority", "host", ":method", "method", ":path", "path");
+    private static final Map<String, String> ALIASES =
+            Map.of(":authority", "host", ":method", "method", ":path", "path");
     /** Header values come from clients, and never leave the service, so none may make the call fail. */
-    private static final DefaultHttpHeadersFactory UNVALIDATED = DefaultHttpHeadersFactory.headersFactory().withValidation(false);
+    private static final DefaultHttpHeadersFactory UNVALIDATED =
+            DefaultHttpHeadersFactory.headersFactory().withValidation(false);
 
     private Descriptors() {}
 
@@ -46,7 +48,12 @@ final class Descriptors {
                 throw new InvalidCallException("no descriptor of the call has the key " + key);
             }
         }
-        return new CheckedRequest(values.get("method"), values.get("host"), values.get("path"), hops(headers, values.get(REMOTE_ADDRESS)), headers);
+        return new CheckedRequest(
+                values.get("method"),
+                values.get("host"),
+                values.get("path"),
+                hops(headers, values.get(REMOTE_ADDRESS)),
+                headers);
     }
 
     /**

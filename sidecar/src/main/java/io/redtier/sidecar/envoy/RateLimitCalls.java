@@ -39,7 +39,8 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
 
     @Override
     public void handle(HttpServerRequest request) {
-        if (request.version() != HttpVersion.HTTP_2 || !GrpcRejection.isGrpc(request.getHeader(HttpHeaders.CONTENT_TYPE))) {
+        if (request.version() != HttpVersion.HTTP_2
+                || !GrpcRejection.isGrpc(request.getHeader(HttpHeaders.CONTENT_TYPE))) {
             InvalidCallException cause = new InvalidCallException("the gRPC port received a request that is not gRPC");
             statistics.invalid(cause);
             new Problem("invalid-check", "Invalid check", 500, cause.getMessage()).answerAsJson(request);
@@ -72,7 +73,8 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
             boolean grpcClient = GrpcRejection.isGrpc(request.headers().get(HttpHeaders.CONTENT_TYPE));
             checker.check(request)
                     .onComplete(
-                            (Verdict verdict) -> reply(response, RateLimitMessages.write(verdict, call.descriptors(), grpcClient)),
+                            (Verdict verdict) ->
+                                    reply(response, RateLimitMessages.write(verdict, call.descriptors(), grpcClient)),
                             failure -> fail(response, INTERNAL, failure.getMessage()));
         } catch (InvalidCallException e) {
             statistics.invalid(e);

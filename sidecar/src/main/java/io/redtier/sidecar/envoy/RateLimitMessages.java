@@ -129,7 +129,10 @@ final class RateLimitMessages {
     }
 
     private static void writeHeader(CodedOutputStream out, int field, String name, String value) throws IOException {
-        startMessage(out, field, CodedOutputStream.computeStringSize(KEY, name) + CodedOutputStream.computeStringSize(VALUE, value));
+        startMessage(
+                out,
+                field,
+                CodedOutputStream.computeStringSize(KEY, name) + CodedOutputStream.computeStringSize(VALUE, value));
         out.writeString(KEY, name);
         out.writeString(VALUE, value);
     }

@@ -2,10 +2,10 @@ package io.redtier.sidecar.http;
 
 import io.redtier.runtime.GrpcRejection;
 import io.redtier.runtime.RateLimitProblem;
-import java.util.Map;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
 
 /** An error response of the sidecar, as {@code application/problem+json} (RFC 9457) or as a gRPC status. */
 public final class Problem {

@@ -38,7 +38,11 @@ public final class LoadShedding {
 
     /** @param requests returns the number of requests in flight */
     public LoadShedding(LoadLimits limits, IntSupplier requests, MeterRegistry meters) {
-        this(limits, requests, meters, "the sidecar sheds load because it reached its limit of {} {}; add replicas of the app");
+        this(
+                limits,
+                requests,
+                meters,
+                "the sidecar sheds load because it reached its limit of {} {}; add replicas of the app");
     }
 
     /** @param warning the log message, with placeholders for the limit and for what it limits */
@@ -109,9 +113,7 @@ public final class LoadShedding {
         long last = warnedAt.get();
         long now = System.nanoTime();
         if (now - last >= WARNING_INTERVAL && warnedAt.compareAndSet(last, now)) {
-            LOG.warn(
-warning, limit,
-                    what);
+            LOG.warn(warning, limit, what);
         }
     }
 }

@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 /** One match of a route, with its regular expressions compiled. Immutable. */
 final class RouteRule {
     /** The precedence of matches that the Gateway API defines. */
-    private static final Comparator<RouteRule> SPECIFICITY = Comparator.<RouteRule, Boolean>comparing(rule -> rule.type == MatchType.Exact)
+    private static final Comparator<RouteRule> SPECIFICITY = Comparator.<RouteRule, Boolean>comparing(
+                    rule -> rule.type == MatchType.Exact)
             .thenComparingInt(rule -> rule.path.length())
             .thenComparing(rule -> rule.method != null)
             .thenComparingInt(rule -> rule.headers.size())

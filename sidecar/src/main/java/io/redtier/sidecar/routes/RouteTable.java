@@ -17,7 +17,8 @@ import java.util.Set;
  * cannot escape a limit through such a difference. Immutable.
  */
 public final class RouteTable {
-    private static final List<RouteEntry.Match> EVERYTHING = List.of(RouteEntry.Match.ofPath(RouteEntry.MatchType.Prefix, "/"));
+    private static final List<RouteEntry.Match> EVERYTHING =
+            List.of(RouteEntry.Match.ofPath(RouteEntry.MatchType.Prefix, "/"));
 
     /** Keyed by a host name, by a wildcard without its {@code *}, or by the empty string for all hosts. */
     private final Map<String, List<HostRule>> byHost = new HashMap<>();

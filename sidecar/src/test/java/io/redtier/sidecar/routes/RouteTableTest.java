@@ -42,22 +42,47 @@ class RouteTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/api,/api,true", "/api,/api/,true", "/api/,/api,true", "/api,/api/x?y=1,true", "/api,/apiary,false", "/,/x,true", "/api,/?/api,false", "/api,http://other/api,true"})
+    @CsvSource({
+        "/api,/api,true",
+        "/api,/api/,true",
+        "/api/,/api,true",
+        "/api,/api/x?y=1,true",
+        "/api,/apiary,false",
+        "/,/x,true",
+        "/api,/?/api,false",
+        "/api,http://other/api,true"
+    })
     void prefixesMatchWholeSegments(String prefix, String target, boolean matches) {
-        assertThat(get(table(route(HOST, prefix(prefix), "p")), target).contains("p")).isEqualTo(matches);
+        assertThat(get(table(route(HOST, prefix(prefix), "p")), target).contains("p"))
+                .isEqualTo(matches);
     }
 
     @ParameterizedTest
-    @CsvSource({"shop.example.com,SHOP.example.com:8443,true", "shop.example.com,shop.example.com.,true", "shop.example.com,a.shop.example.com,false", "*.example.com,a.b.example.com,true", "*.example.com,example.com,false", "*.example.com,badexample.com,false", "*,[::1]:80,true", "*,'',true"})
+    @CsvSource({
+        "shop.example.com,SHOP.example.com:8443,true",
+        "shop.example.com,shop.example.com.,true",
+        "shop.example.com,a.shop.example.com,false",
+        "*.example.com,a.b.example.com,true",
+        "*.example.com,example.com,false",
+        "*.example.com,badexample.com,false",
+        "*,[::1]:80,true",
+        "*,'',true"
+    })
     void hostsMatchByNameOrWildcard(String pattern, String host, boolean matches) {
         RouteTable table = table(route(pattern, prefix("/"), "p"));
 
-        assertThat(table.policies("GET", host, "/", MultiMap.caseInsensitiveMultiMap()).contains("p")).isEqualTo(matches);
+        assertThat(table.policies("GET", host, "/", MultiMap.caseInsensitiveMultiMap())
+                        .contains("p"))
+                .isEqualTo(matches);
     }
 
     @Test
     void theMostSpecificRouteOfAGroupTakesTheRequest() {
-        RouteTable table = table(API, UNTARGETED, route(HOST, Match.ofPath(MatchType.Exact, "/api/login"), "login"), route("*.example.com", prefix("/api"), "wildcard"));
+        RouteTable table = table(
+                API,
+                UNTARGETED,
+                route(HOST, Match.ofPath(MatchType.Exact, "/api/login"), "login"),
+                route("*.example.com", prefix("/api"), "wildcard"));
 
         assertThat(get(table, "/api/orders")).containsExactly("api");
         assertThat(get(table, "/api/public/a%20b")).isEmpty();
@@ -67,7 +92,10 @@ class RouteTableTest {
 
     @Test
     void policiesOfGatewaysOfOtherGroupsAndOfEqualRoutesAllApply() {
-        RouteTable table = table(API, UNTARGETED, route(HOST, prefix("/api"), "twin"),
+        RouteTable table = table(
+                API,
+                UNTARGETED,
+                route(HOST, prefix("/api"), "twin"),
                 new RouteEntry("Gateway/public", "all", List.of(), List.of(), List.of("gateway")),
                 new RouteEntry("HTTPRoute/i", "internal", List.of(HOST), List.of(prefix("/api/orders")), List.of()));
 
@@ -76,7 +104,21 @@ class RouteTableTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"//api/x", "/%61pi/x", "/API/x", "/api;v=1/x", "/x/../api", "/api/public/../x", "/api/x/../public", "/api/public/%2F..%2Fx", "/api/PUBLIC", "/api%2Fx", "/api/public%2Fx", "/api/public/%zz"})
+    @ValueSource(
+            strings = {
+                "//api/x",
+                "/%61pi/x",
+                "/API/x",
+                "/api;v=1/x",
+                "/x/../api",
+                "/api/public/../x",
+                "/api/x/../public",
+                "/api/public/%2F..%2Fx",
+                "/api/PUBLIC",
+                "/api%2Fx",
+                "/api/public%2Fx",
+                "/api/public/%zz"
+            })
     void anotherSpellingOfThePathDoesNotEscapeThePolicy(String target) {
         assertThat(get(table(API, UNTARGETED), target)).containsExactly("api");
     }
@@ -84,12 +126,14 @@ class RouteTableTest {
     @Test
     void methodsHeadersAndQueryParametersSelectARoute() {
         List<ValueMatch> canary = List.of(new ValueMatch("canary", MatchType.Exact, "yes"));
-        RouteTable table = table(API,
+        RouteTable table = table(
+                API,
                 route(HOST, new Match(MatchType.Prefix, "/api", "POST", List.of(), List.of()), "post"),
                 route(HOST, new Match(MatchType.Prefix, "/api", null, canary, List.of()), "header"),
                 route(HOST, new Match(MatchType.Prefix, "/api", null, List.of(), canary), "query"));
 
-        assertThat(table.policies("POST", HOST, "/api", MultiMap.caseInsensitiveMultiMap())).containsExactly("post");
+        assertThat(table.policies("POST", HOST, "/api", MultiMap.caseInsensitiveMultiMap()))
+                .containsExactly("post");
         assertThat(get(table, "/api", "Canary", "yes")).containsExactly("header");
         assertThat(get(table, "/api", "Canary", "no")).containsExactly("api");
         assertThat(get(table, "/api?canary=yes")).containsExactly("query");
@@ -109,6 +153,7 @@ class RouteTableTest {
         RouteTable table = table(API, route("other.example.com", Match.ofPath(MatchType.Regex, "(?!x)"), "regex"));
 
         assertThat(get(table, "/api")).containsExactly("api");
-        assertThat(table.policies("GET", "other.example.com", "/x", MultiMap.caseInsensitiveMultiMap())).containsExactly("regex");
+        assertThat(table.policies("GET", "other.example.com", "/x", MultiMap.caseInsensitiveMultiMap()))
+                .containsExactly("regex");
     }
 }
