@@ -3,7 +3,7 @@
 -- KEYS 1 value, 2 lease
 -- ARGV 1 owner (random, after "l"), 2 lease in ms, 3 "1" if one owner excludes others, "0" if the newest owner replaces
 --      them, 4 "s" the value is a String | "h" a Hash, 5 generation: values of an earlier one count as absent, 6 most bytes
---      of a value to give
+--      of a value to give, 7 only in a cache with tags: values from an earlier position of the tag log count as absent
 -- Reply {1, value} value found, a Hash as a list of fields and values | {2} the caller rebuilds | {0} another caller
 --       rebuilds or writes, whose value is to be waited for | {3} the origin is being written: the caller may load, and
 --       not store | {4} value found, but it is longer
@@ -21,6 +21,11 @@ if type(head) == 'string' then
   local stamp = string.byte(head)
   if (stamp == 1 or stamp == 2) and #head >= 21 then
     generation = struct.unpack('>d', head, 2)
+  end
+  if ARGV[7] then
+    -- A value with tags has the generation -1 - g, and ends with its position and the number of its tags.
+    local current = generation < 0 and struct.unpack('>d', head, #head - 9) >= tonumber(ARGV[7])
+    generation = current and -1 - generation or -1
   end
   if generation >= tonumber(ARGV[5]) then
     local value, length = head, #head

@@ -1,5 +1,8 @@
 package io.redtier.runtime;
 
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -36,4 +39,25 @@ public interface AsyncCache<T> {
 
     /** As {@link Cache#invalidateAll()}. */
     CompletionStage<Boolean> invalidateAll();
+
+    /** As {@link Cache#tagged}; unlike the other methods, it throws. */
+    default AsyncCache<T> tagged(String... tags) {
+        List<String> fixed = List.of(tags);
+        return taggedBy((key, value) -> fixed);
+    }
+
+    /** As {@link #tagged}, with tags that are derived from each value. The tags of this view are kept. */
+    default AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
+    }
+
+    /** As {@link Cache#invalidateTags(Collection)}; what that throws is in the stage. */
+    default CompletionStage<Boolean> invalidateTags(Collection<String> tags) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
+    }
+
+    /** As {@link #invalidateTags(Collection)}. */
+    default CompletionStage<Boolean> invalidateTags(String... tags) {
+        return invalidateTags(Arrays.asList(tags));
+    }
 }

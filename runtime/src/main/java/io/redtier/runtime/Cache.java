@@ -1,6 +1,8 @@
 package io.redtier.runtime;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -132,4 +134,38 @@ public interface Cache<T> {
      * @throws UnknownPolicyException if the document does not hold this cache
      */
     CacheExplanation explain(String key);
+
+    /**
+     * Returns a view of this cache that adds these tags to each value that it stores. Creating a view is cheap. The policy
+     * must set {@code tags} for this cache; otherwise values with tags are served but not cached.
+     *
+     * @param tags up to 1000 tags of 1 to 256 characters, without commas, whitespace or control characters
+     * @throws IllegalArgumentException if a tag is invalid, or there are too many
+     */
+    default Cache<T> tagged(String... tags) {
+        List<String> fixed = List.of(tags);
+        return taggedBy((key, value) -> fixed);
+    }
+
+    /** As {@link #tagged}, with tags that are derived from each value. The tags of this view are kept. */
+    default Cache<T> taggedBy(CacheTagger<? super T> tagger) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
+    }
+
+    /**
+     * Invalidates all values with any of these tags, in all caches of this cache's policy, with the guarantees of {@link
+     * Cache#invalidateAll()}. Call it after the origin has changed. The cost does not depend on the number of values.
+     *
+     * @return false if Redis or the policy is unavailable: old values may then be served until their TTL expires
+     * @throws IllegalArgumentException  if a tag is invalid; nothing is invalidated then
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
+     */
+    default boolean invalidateTags(Collection<String> tags) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
+    }
+
+    /** As {@link #invalidateTags(Collection)}. */
+    default boolean invalidateTags(String... tags) {
+        return invalidateTags(Arrays.asList(tags));
+    }
 }

@@ -1,6 +1,7 @@
 package io.redtier.runtime;
 
 import java.time.Duration;
+import java.util.Collection;
 
 /**
  * The exclusive right to load a value, until the lease of the policy expires. Each method takes one round trip to
@@ -30,4 +31,21 @@ public interface CacheLease<T> {
 
     /** Ends the lease without a value, so that the next one that misses may load. */
     void release();
+
+    /**
+     * Returns this lease for a value with tags. If the cache has no tags or a tag is invalid, the value is not stored.
+     *
+     * @see Cache#tagged
+     */
+    default CacheLease<T> tagged(Collection<String> tags) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
+    }
+
+    /**
+     * Returns whether this process knows that one of these valid tags was invalidated since the lease was claimed. Does not
+     * call Redis.
+     */
+    default boolean isInvalidated(Collection<String> tags) {
+        return false;
+    }
 }

@@ -13,6 +13,12 @@ import java.util.List;
  */
 public interface CacheSteps<T> {
     /**
+     * A value that says that other values are outdated. It never has tags, so that versions with and without support for
+     * tags can read each other's markers.
+     */
+    interface Marker {}
+
+    /**
      * What was found.
      *
      * @param value      not null

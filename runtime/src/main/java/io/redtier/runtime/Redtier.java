@@ -13,10 +13,12 @@ import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -100,6 +102,22 @@ public final class Redtier implements AutoCloseable {
     /** As {@link #cacheSteps(String, Class)}, for values of a generic type. */
     public <T> CacheSteps<T> cacheSteps(String name, TypeReference<T> type) {
         return handles.steps(name, json.constructType(type.getType()));
+    }
+
+    /**
+     * Invalidates tags in all caches of this workload's policies, see {@link Cache#invalidateTags(Collection)}.
+     *
+     * @return false if Redis is unavailable, or no policy has a cache
+     */
+    public boolean invalidateTags(Collection<String> tags) {
+        objectCaches.clearFallbacks();
+        return handles.invalidateTags(tags);
+    }
+
+    /** As {@link #invalidateTags}, for callers that must not wait. Failures are in the stage. */
+    public CompletionStage<Boolean> invalidateTagsAsync(Collection<String> tags) {
+        objectCaches.clearFallbacks();
+        return handles.invalidateTagsAsync(tags);
     }
 
     /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */

@@ -113,6 +113,15 @@ class CacheHistoriesIT {
         assertThat(hits).as("reads that were answered by Redis").hasPositiveValue();
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            near cache  | false | "ttl": "1h", "tags": {}, "nearCache": {}
+            evicted log | true  | "ttl": "1h", "tags": {}, "storage": {"format": "Hash"}
+            """)
+    void noReadIsOlderThanAnInvalidatedTag(String name, boolean evicting, String cache) {
+        TagHistories.check(List.of(servers.primary()), cache, evicting);
+    }
+
     private static Redtier instance(RedisServers.Server server, String cache) {
         return Instances.patient()
                 .document(cacheDocument(server.address(), cache))

@@ -15,6 +15,7 @@ import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.TaggedCaches;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,11 @@ import redis.clients.jedis.Jedis;
 @Timeout(180)
 class ClusterModeIT extends OnRedisCluster {
     private static final Rate RATE = new Rate(40, Duration.ofDays(1), null);
+
+    @Test
+    void noReadIsOlderThanAnInvalidatedTag() {
+        TagHistories.check(nodes.primaries(), TaggedCaches.TAGS, true);
+    }
 
     @Test
     void cachesLocksAndDataAreSpreadOverAllShards() {

@@ -112,6 +112,18 @@ abstract class CacheContract {
     }
 
     @Test
+    void aTagInvalidatesOnlyItsValues() {
+        Cache<String> tagged = cache("tagged", String.class).taggedBy((key, value) -> List.of("item:" + key));
+        tagged.putAll(Map.of("1", "old", "2", "old"));
+        assertThat(tagged.invalidateTags("item:1", "item:3")).isTrue();
+        assertThat(tagged.get("1", key -> "new")).isEqualTo(new Lookup<>("new", Source.LOADED));
+        assertThat(tagged.get("2", key -> "new").value()).isEqualTo("old");
+        assertThat(tagged.invalidateTags("item:2")).isTrue();
+        assertThat(tagged.get("1", key -> "never").value()).isEqualTo("new");
+        assertThat(tagged.get("2", key -> "new").value()).isEqualTo("new");
+    }
+
+    @Test
     void oneFieldOfAHashCanBeRead() {
         Cache<Map<String, Object>> parts = stage.redtier().cache("parts", new TypeReference<>() {});
         parts.put("42", Map.of("cents", 100, "name", "lamp"));

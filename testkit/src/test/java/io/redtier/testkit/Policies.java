@@ -25,6 +25,7 @@ final class Policies {
                    "parts": {PLACE, "keyPrefix": "catalog:", "ttl": "1h", "storage": {"format": "Hash"}},
                    "near": {PLACE, "keyPrefix": "catalog:", "ttl": "1h", "nearCache": {"ttl": "1h"},
                             "onRedisFailure": {"mode": "ServeStale"}},
+                   "tagged": {PLACE, "keyPrefix": "catalog:", "ttl": "1h", "tags": {}, "nearCache": {}},
                    "strict": {PLACE, "keyPrefix": "catalog:", "ttl": "1h", "onRedisFailure": {"mode": "Fail"}},
                    "views": {PLACE, "keyPrefix": "catalog:", "ttl": "1h", "strategy": "WriteBehind",
                              "writeBehind": {"flushInterval": "500ms"}}},

@@ -2,6 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
@@ -9,6 +10,8 @@ import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.tag.TagLogs;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -16,19 +19,21 @@ import java.util.concurrent.CompletionStage;
 /** Reads and writes the cache of a {@link PolicyCache} for callers that hold no thread while they wait. */
 final class AsyncPolicyCache<T> implements AsyncCache<T> {
     private final String name;
-    private final CacheSnapshots<T> snapshots;
+    private final SnapshotSource<T> snapshots;
     private final Refresher refresher;
     private final CacheMeters meters;
     private final AsyncOperations operations;
     private final AsyncMisses<T> misses;
     private final AsyncLoads loads;
+    private final TagLogs tagLogs;
 
     AsyncPolicyCache(
             String name,
-            CacheSnapshots<T> snapshots,
+            SnapshotSource<T> snapshots,
             Refresher refresher,
             CacheMeters meters,
-            AsyncOperations operations) {
+            AsyncOperations operations,
+            TagLogs tagLogs) {
         this.name = name;
         this.snapshots = snapshots;
         this.refresher = refresher;
@@ -36,6 +41,19 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         this.operations = operations;
         this.misses = new AsyncMisses<>(operations);
         this.loads = new AsyncLoads(operations);
+        this.tagLogs = tagLogs;
+    }
+
+    /** Creates a view whose misses wait together with those of the cache. */
+    private AsyncPolicyCache(AsyncPolicyCache<T> cache, CacheTagger<? super T> tagger) {
+        this.name = cache.name;
+        this.snapshots = cache.snapshots.taggedBy(tagger);
+        this.refresher = cache.refresher;
+        this.meters = cache.meters;
+        this.operations = cache.operations;
+        this.misses = cache.misses;
+        this.loads = cache.loads;
+        this.tagLogs = cache.tagLogs;
     }
 
     /** What the cache has for a reader; both null: nothing, and the loader is to be called without storing. */
@@ -68,8 +86,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             CacheSnapshot<T> snapshot, String key, AsyncCacheLoader<? extends T> loader) {
         CacheStore store = snapshot.store(key);
         NearCache.Mark mark = snapshot.mark(key);
-        CompletableFuture<Void> generation = snapshot.generations()
-                .refresh(operations.calls(), snapshot.policy().readFrom());
+        CompletableFuture<Void> generation =
+                snapshot.refresh(operations, snapshot.policy().readFrom());
         return operations
                 .calls()
                 .read(snapshot.redis(), snapshot.policy().readFrom(), store.valueKey(), store.hash())
@@ -122,15 +140,14 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             if (snapshot == null) {
                 return CompletableFuture.completedFuture(false);
             }
-            return snapshot.generations()
-                    .refresh(operations.calls(), ReadFrom.Primary)
+            return snapshot.refresh(operations, ReadFrom.Primary)
+                    .exceptionally(unavailable -> null)
                     .thenCompose(refreshed -> put(snapshot, key, value));
         });
     }
 
     private CompletableFuture<Boolean> put(CacheSnapshot<T> snapshot, String key, T value) {
-        CacheSnapshot.Encoded<T> encoded =
-                snapshot.encode(value, snapshot.generations().current(), meters.lastLoadMillis());
+        CacheSnapshot.Encoded<T> encoded = snapshot.encode(key, value, snapshot.version(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
         CompletableFuture<?> call = encoded == null
                 ? store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall())
@@ -173,6 +190,21 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                                     snapshot.channel(),
                                     InvalidationListener.generationMessage(name)));
         });
+    }
+
+    @Override
+    public AsyncCache<T> tagged(String... tags) {
+        return taggedBy(Tagging.fixed(tags));
+    }
+
+    @Override
+    public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
+        return new AsyncPolicyCache<>(this, tagger);
+    }
+
+    @Override
+    public CompletionStage<Boolean> invalidateTags(Collection<String> tags) {
+        return tagLogs.invalidateAsync(name, tags, operations);
     }
 
     /** Ends a change as {@link CacheSnapshot#change} does. */

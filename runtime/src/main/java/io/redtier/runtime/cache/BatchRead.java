@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads several unrelated keys in one round trip, each up to a maximum length. Not thread-safe. */
 final class BatchRead<T> {
@@ -46,14 +47,17 @@ final class BatchRead<T> {
             }
         }
         if (!missing.isEmpty()) {
+            CompletableFuture<Void> tags = snapshot.tagging().refresh();
             List<Object> values = snapshot.generations()
                     .readStartsWith(
                             from,
                             missing.stream().map(one -> one.store.valueKey()).toList(),
                             longest);
+            boolean checkable = tags.handle((done, failure) -> failure == null).join();
             List<FetchedEntry<T>> fetched = new ArrayList<>();
             for (int i = 0; i < values.size(); i++) {
-                reads[missing.get(i).index] = read(missing.get(i), values.get(i), fetched);
+                reads[missing.get(i).index] =
+                        checkable ? read(missing.get(i), values.get(i), fetched) : new Read<>(null, false);
             }
             FetchedEntry.keepNear(snapshot, fetched);
         }

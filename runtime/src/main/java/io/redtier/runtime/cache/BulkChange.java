@@ -16,11 +16,11 @@ import java.util.Map;
 record BulkChange<T>(CacheSnapshot<T> snapshot) {
     /** Whether all were stored. */
     boolean putAll(Map<String, ? extends T> values) {
-        long generation = snapshot.generations().latest();
+        CacheVersion version = snapshot.latestVersion();
         // All first, so that nothing has happened if one cannot be written.
         Map<String, CacheSnapshot.Encoded<T>> toStore = new LinkedHashMap<>();
         values.forEach((key, value) -> toStore.put(
-                key, snapshot.encode(value, generation, snapshot.meters().lastLoadMillis())));
+                key, snapshot.encode(key, value, version, snapshot.meters().lastLoadMillis())));
         List<String> unstorable = new ArrayList<>();
         toStore.forEach((key, encoded) -> {
             if (encoded == null) {

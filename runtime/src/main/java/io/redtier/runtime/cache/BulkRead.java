@@ -37,13 +37,13 @@ final class BulkRead<T> {
     private final Map<String, CacheStore> stores = new HashMap<>();
     private final Map<String, NearCache.Mark> marks = new HashMap<>();
     private final Map<String, Lookup<T>> found = new LinkedHashMap<>();
-    private final long generation;
+    private final CacheVersion version;
 
     BulkRead(CacheSnapshot<T> snapshot, Refresher refresher, BulkCacheLoader<? extends T> loader) {
         this.snapshot = snapshot;
         this.refresher = refresher;
         this.loader = loader;
-        this.generation = snapshot.generations().latest();
+        this.version = snapshot.latestVersion();
     }
 
     /** Returns a lookup for each key, in their order. */
@@ -80,6 +80,7 @@ final class BulkRead<T> {
         if (asked.isEmpty()) {
             return;
         }
+        snapshot.tagging().awaitRefresh();
         read(asked);
     }
 
@@ -179,7 +180,7 @@ final class BulkRead<T> {
             Map<String, CacheSnapshot.Encoded<T>> toStore = new LinkedHashMap<>();
             values.forEach((key, value) -> {
                 CacheSnapshot.Encoded<T> encoded =
-                        snapshot.encodeLoaded(value, generation, millis, ChronoUnit.FOREVER.getDuration());
+                        snapshot.encodeLoaded(key, value, version, millis, ChronoUnit.FOREVER.getDuration());
                 if (encoded != null) {
                     toStore.put(key, encoded);
                 }

@@ -3,8 +3,10 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.CacheExplanation;
 import io.redtier.runtime.CacheExplanation.Where;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -19,8 +21,8 @@ final class CacheExplainer {
         CacheStore store = snapshot.store(key);
         NearCache.Entry<T> near = snapshot.nearEntry(key);
         try {
-            long generation = snapshot.generations().latest();
-            return told(snapshot, key, store, near, generation, store.explain());
+            snapshot.latestVersion();
+            return told(snapshot, key, store, near, store.explain());
         } catch (RedisUnavailableException e) {
             Where where = near == null ? Where.UNKNOWN : Where.NEAR;
             boolean absent = near != null && near.hit().value() == null;
@@ -33,13 +35,11 @@ final class CacheExplainer {
             String key,
             CacheStore store,
             NearCache.Entry<T> near,
-            long generation,
             CacheStore.EntryInfo entryInfo) {
-        byte[] head = entryInfo.head();
-        EntryMetadata metadata = EntryMetadata.isAtStartOf(head) || EntryMetadata.isAtStartOfLabeled(head)
-                ? EntryMetadata.read(head)
-                : EntryMetadata.NONE;
-        boolean there = entryInfo.ttlMillis() != -2 && metadata.generation() >= generation;
+        Decoded<byte[]> stored = withoutTags(entryInfo.head());
+        byte[] head = stored.value();
+        EntryMetadata metadata = stored.metadata();
+        boolean there = entryInfo.ttlMillis() != -2 && snapshot.accepts(store, metadata);
         boolean absent =
                 near == null ? there && isAbsent(store, head) : near.hit().value() == null;
         Where where = near != null ? Where.NEAR : there ? Where.REDIS : Where.NOWHERE;
@@ -47,6 +47,15 @@ final class CacheExplainer {
         Duration loading = entryInfo.leaseMillis() < 0 ? null : Duration.ofMillis(entryInfo.leaseMillis());
         Duration refresh = absent || ttl == null ? null : nextRefresh(snapshot.policy(), ttl, metadata.loadMillis());
         return explanation(snapshot, key, store, where, absent, ttl, refresh, loading, null);
+    }
+
+    /** In a cache without tags, only the start of the value was read. */
+    private static Decoded<byte[]> withoutTags(byte[] head) {
+        try {
+            return TaggedFormat.split(head);
+        } catch (IOException truncated) {
+            return new Decoded<>(head, EntryMetadata.read(head));
+        }
     }
 
     private static boolean isAbsent(CacheStore store, byte[] head) {

@@ -1,7 +1,10 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
@@ -10,11 +13,14 @@ import io.redtier.runtime.json.JsonFailures;
 import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.tag.EntryTags;
+import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -31,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param codec       writes and reads values
  * @param meters      where calls are counted
  * @param generations the current generation of the cache
+ * @param tagging     gives values their tags, and checks them
  * @param near        the near cache; null if the policy has none
  * @param clock       for the expiry of values
  * @param renewals    scheduler that extends the leases of writers
@@ -46,6 +53,7 @@ record CacheSnapshot<T>(
         EntryCodec<T> codec,
         CacheMeters meters,
         Generations generations,
+        Tagging<T> tagging,
         NearCache<T> near,
         Clock clock,
         ScheduledExecutorService renewals,
@@ -68,7 +76,47 @@ record CacheSnapshot<T>(
                 isHash(),
                 KeySchema.cacheKey(policy.keyPrefix(), name, key),
                 channel(),
-                near == null ? NOWHERE : InvalidationListener.keyMessage(name, key));
+                near == null ? NOWHERE : InvalidationListener.keyMessage(name, key),
+                tagging.log());
+    }
+
+    /** Returns the same cache for a caller whose values also get these tags. */
+    CacheSnapshot<T> taggedBy(CacheTagger<? super T> tagger) {
+        return new CacheSnapshot<>(
+                active,
+                name,
+                policy,
+                redis,
+                codec,
+                meters,
+                generations,
+                tagging.and(tagger),
+                near,
+                clock,
+                renewals,
+                batchSizer,
+                settledAt);
+    }
+
+    /** Returns what this process knows about invalidations, without a round trip. */
+    CacheVersion version() {
+        return new CacheVersion(generations.current(), tagging.position());
+    }
+
+    /** As {@link #version}, refreshed if it is too old and Redis is available. */
+    CacheVersion latestVersion() {
+        CompletableFuture<Void> tags = tagging.refresh();
+        generations.latest();
+        tags.exceptionally(unavailable -> null).join();
+        return version();
+    }
+
+    /** Refreshes what a read without a thread must know about invalidations. Fails if the tags cannot be checked. */
+    CompletableFuture<Void> refresh(AsyncOperations operations, CacheEntry.ReadFrom from) {
+        CompletableFuture<Void> generation = generations.refresh(operations.calls(), from);
+        return tagging.isEnabled()
+                ? CompletableFuture.allOf(generation, tagging.refresh(operations.callbacks()))
+                : generation;
     }
 
     /** Reads an entry from the node that the policy names, see {@link Generations#readWith}. */
@@ -77,7 +125,10 @@ record CacheSnapshot<T>(
     }
 
     List<byte[]> read(CacheStore store, CacheEntry.ReadFrom from) {
-        return generations.readWith(from, store.valueKey(), store.hash());
+        CompletableFuture<Void> tags = tagging.refresh();
+        List<byte[]> parts = generations.readWith(from, store.valueKey(), store.hash());
+        TagLogs.await(tags);
+        return parts;
     }
 
     /** Channel of invalidations; empty without a near cache. */
@@ -103,17 +154,16 @@ record CacheSnapshot<T>(
     }
 
     /**
-     * Decodes an entry; null if it is absent, of an earlier generation, or unreadable: then it is deleted for a new
+     * Decodes an entry; null if it is absent, invalidated, or unreadable: then it is deleted for a new
      * load.
      */
     Decoded<T> decode(CacheStore store, List<byte[]> parts) {
         try {
-            Decoded<T> decoded = codec.decode(parts);
-            if (decoded == null) {
-                return null;
+            Decoded<T> decoded = TaggedFormat.decode(codec, parts);
+            if (decoded != null && decoded.value() instanceof CacheSteps.Marker && tagging.isEnabled()) {
+                return decoded.metadata().generation() < generations.current() ? null : decoded;
             }
-            generations.observe(decoded.metadata().generation());
-            return decoded.metadata().generation() < generations.current() ? null : decoded;
+            return decoded != null && accepts(store, decoded.metadata()) ? decoded : null;
         } catch (IOException e) {
             LOG.warn("cache \"{}\" discards a stored value: {}", name, e.getMessage());
             store.invalidate();
@@ -121,15 +171,25 @@ record CacheSnapshot<T>(
         }
     }
 
+    /** Returns whether an entry in Redis is valid. In a cache with tags, an entry whose tags are unknown is not. */
+    boolean accepts(CacheStore store, EntryMetadata metadata) {
+        if (tagging.isEnabled() == (metadata.tags() == null)) {
+            return false;
+        }
+        generations.observe(metadata.generation());
+        return metadata.generation() >= generations.current()
+                && (metadata.tags() == null || tagging.log().accepts(store.valueKey(), metadata.tags()));
+    }
+
     /**
      * Encodes a value; null if the policy does not allow to store it, or it would not come back whole.
      *
-     * @param generation of the cache before the load
+     * @param version    of the cache before the load
      * @param loadMillis duration of the load
      * @throws IllegalArgumentException if it cannot be written as JSON
      */
-    Encoded<T> encode(T value, long generation, int loadMillis) {
-        return isUnwanted(value) ? null : encode(value, generation, loadMillis, ttl(value));
+    Encoded<T> encode(String key, T value, CacheVersion version, int loadMillis) {
+        return isUnwanted(value) ? null : encode(key, value, version, loadMillis, ttl(value));
     }
 
     private boolean isUnwanted(T value) {
@@ -137,36 +197,45 @@ record CacheSnapshot<T>(
     }
 
     /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
-    Encoded<T> encodeLoaded(T value, long generation, int loadMillis, Duration atMost) {
+    Encoded<T> encodeLoaded(String key, T value, CacheVersion version, int loadMillis, Duration atMost) {
         if (isUnwanted(value)) {
             return null;
         }
         Duration ttl = ttl(value);
         try {
-            return encode(value, generation, loadMillis, ttl.compareTo(atMost) <= 0 ? ttl : atMost);
+            return encode(key, value, version, loadMillis, ttl.compareTo(atMost) <= 0 ? ttl : atMost);
         } catch (IllegalArgumentException e) {
             meters.notCached(Event.UNSTORABLE, JsonFailures.describe(value, e.getCause()));
             return null;
         }
     }
 
-    /** As {@link #encode(Object, long, int)}, with a given ttl. */
-    Encoded<T> encode(T value, long generation, int loadMillis, Duration ttl) {
+    /** As {@link #encode(String, Object, CacheVersion, int)}, with a given ttl. */
+    Encoded<T> encode(String key, T value, CacheVersion version, int loadMillis, Duration ttl) {
         if (policy.suspended()) {
             return null;
         }
+        boolean marker = value instanceof CacheSteps.Marker && tagging.isEnabled();
+        EntryTags tags;
+        try {
+            tags = marker ? null : tagging.of(key, value, codec.tags(value), version);
+        } catch (IllegalArgumentException e) {
+            meters.notCached(Event.UNSTORABLE, e.getMessage());
+            return null;
+        }
+        long generation = marker ? generations.currentWithoutTags() : version.generation();
         boolean early = !codec.isAbsence(value) && EarlyRefresh.isWanted(policy);
         // A near cache must know when the value expires.
         boolean timed = early || near != null;
-        EntryMetadata metadata =
-                new EntryMetadata(generation, timed ? clock.millis() + ttl.toMillis() : 0, early ? loadMillis : 0);
+        EntryMetadata metadata = new EntryMetadata(
+                generation, timed ? clock.millis() + ttl.toMillis() : 0, early ? loadMillis : 0, tags);
         try {
-            List<byte[]> parts = codec.encode(value, metadata, policy.storage());
+            List<byte[]> parts = TaggedFormat.encode(codec, value, metadata, policy.storage());
             if (parts == null) {
                 return null;
             }
             if (!codec.isAbsence(value)
-                    && size(parts) - (timed ? EntryMetadata.LENGTH : 0)
+                    && size(parts) - (timed || tags != null ? EntryMetadata.LENGTH : 0) - TaggedFormat.length(tags)
                             > policy.storage().maxValueSize()) {
                 meters.count(Event.TOO_LARGE);
                 return null;
@@ -215,7 +284,11 @@ record CacheSnapshot<T>(
 
     /** A fresh value of the near cache, or null. */
     NearCache.Entry<T> nearEntry(String key) {
-        return near == null ? null : near.fresh(key, generations.current());
+        return near == null ? null : unlessInvalidated(near.fresh(key, generations.current()));
+    }
+
+    private NearCache.Entry<T> unlessInvalidated(NearCache.Entry<T> entry) {
+        return entry == null || tagging.isCurrent(entry.tags()) ? entry : null;
     }
 
     /** As {@link #nearEntry}, counted. */
@@ -241,7 +314,7 @@ record CacheSnapshot<T>(
     /** As {@link #stale}, not counted. */
     NearCache.Entry<T> staleEntry(String key) {
         boolean allowed = near != null && policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.ServeStale;
-        return allowed ? near.stale(key, generations.current()) : null;
+        return allowed ? unlessInvalidated(near.stale(key, generations.current())) : null;
     }
 
     /**

@@ -6,6 +6,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.tag.TagLog;
 import java.time.Duration;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Gives the current {@link CacheSnapshot} of a cache, and updates it with each new policy document. The near cache is
  * kept where the policy allows. Thread-safe.
  */
-final class CacheSnapshots<T> {
+final class CacheSnapshots<T> implements SnapshotSource<T> {
     private static final Logger LOG = LoggerFactory.getLogger(CacheSnapshots.class);
     /** Within this time all processes have the new policy. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -50,10 +51,10 @@ final class CacheSnapshots<T> {
         this.time = time;
     }
 
-    /** The cache under the current document; null if it has no such cache. */
     // Each document that is taken is a new object. Its content would take too long to compare at every call.
     @SuppressWarnings("ReferenceEquality")
-    CacheSnapshot<T> current() {
+    @Override
+    public CacheSnapshot<T> current() {
         ActivePolicy active = policies.current();
         CacheSnapshot<T> snapshot = latest;
         if (snapshot != null && snapshot.active() == active) {
@@ -62,18 +63,8 @@ final class CacheSnapshots<T> {
         return active == absentIn ? null : update(active);
     }
 
-    /** As {@link #current}, but null if the cache is suspended: then reads bypass it. */
-    CacheSnapshot<T> readable() {
-        CacheSnapshot<T> snapshot = current();
-        return snapshot == null || snapshot.policy().suspended() ? null : snapshot;
-    }
-
-    /**
-     * The cache under the current document.
-     *
-     * @throws UnknownPolicyException if it has no such cache
-     */
-    CacheSnapshot<T> require() {
+    @Override
+    public CacheSnapshot<T> require() {
         CacheSnapshot<T> snapshot = current();
         if (snapshot == null) {
             // Throws, and its message names the caches that there are.
@@ -108,12 +99,15 @@ final class CacheSnapshots<T> {
         }
         Generations generations =
                 sameLocation ? previous.generations() : workers.generations(redis, policy.keyPrefix(), name);
+        generations.useTags(policy.hasTags());
+        TagLog tagLog = policy.hasTags() ? workers.tagLogs().of(redis, policy.keyPrefix()) : null;
         NearCache<T> near = sameLocation
+                        && Objects.equals(previous.tagging().log(), tagLog)
                         && previous.near() != null
                         && Objects.equals(previous.policy().nearCache(), policy.nearCache())
                         && previous.policy().onRedisFailure().equals(policy.onRedisFailure())
                 ? previous.near()
-                : newNear(policy, generations);
+                : newNear(policy, generations, tagLog);
         latest = new CacheSnapshot<>(
                 active,
                 name,
@@ -122,6 +116,7 @@ final class CacheSnapshots<T> {
                 codec,
                 meters,
                 generations,
+                new Tagging<>(tagLog, null),
                 near,
                 time.clock(),
                 workers.renewals(),
@@ -130,7 +125,7 @@ final class CacheSnapshots<T> {
         return latest;
     }
 
-    private NearCache<T> newNear(CacheEntry policy, Generations generations) {
+    private NearCache<T> newNear(CacheEntry policy, Generations generations, TagLog tagLog) {
         leaveListener();
         if (!policy.hasNearCache()) {
             return null;
@@ -144,7 +139,7 @@ final class CacheSnapshots<T> {
                 time::nanoTime,
                 key -> joined.invalidate(name, key));
         listener = joined;
-        member = new InvalidationListener.Member(name, near, generations);
+        member = new InvalidationListener.Member(name, near, generations, tagLog);
         listener.join(member);
         return near;
     }

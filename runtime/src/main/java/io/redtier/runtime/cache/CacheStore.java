@@ -11,6 +11,7 @@ import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.tag.TagLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,9 @@ import java.util.concurrent.CompletableFuture;
  * @param valueKey key of the value
  * @param channel  where invalidations are published; empty: nowhere
  * @param message  invalidates this entry
+ * @param tagLog   null if the cache has no tags
  */
-record CacheStore(RedisConnection redis, boolean hash, String valueKey, String channel, String message) {
+record CacheStore(RedisConnection redis, boolean hash, String valueKey, String channel, String message, TagLog tagLog) {
     static final Script LEASE = Script.load("cache_lease");
     static final Script STORE = Script.load("cache_store");
     static final Script INVALIDATE = Script.load("cache_invalidate");
@@ -83,13 +85,17 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
 
     /** @param longest a value that is longer is not given */
     ScriptBatch.Call leaseCall(String owner, Duration lease, boolean exclusive, long generation, long longest) {
-        return call(
+        List<byte[]> arguments = new ArrayList<>(List.of(
                 bytes(owner),
                 bytes(lease.toMillis()),
                 bytes(exclusive ? "1" : "0"),
                 bytes(hash ? "h" : "s"),
                 bytes(generation),
-                bytes(longest));
+                bytes(longest)));
+        if (tagLog != null) {
+            arguments.add(bytes(tagLog.acceptedFrom(valueKey)));
+        }
+        return new ScriptBatch.Call(List.of(valueKey, leaseKey()), arguments);
     }
 
     /**
@@ -184,7 +190,8 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
     record EntryInfo(long ttlMillis, long leaseMillis, byte[] head) {}
 
     EntryInfo explain() {
-        List<?> reply = (List<?>) eval(EXPLAIN, explainCall());
+        // Tags are at the end of a value.
+        List<?> reply = (List<?>) eval(EXPLAIN, tagLog == null ? explainCall() : call(bytes(Integer.MAX_VALUE)));
         return new EntryInfo((Long) reply.get(0), (Long) reply.get(1), (byte[]) reply.get(2));
     }
 

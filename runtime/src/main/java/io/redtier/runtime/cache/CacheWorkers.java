@@ -4,6 +4,7 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.tag.TagLogs;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class CacheWorkers implements AutoCloseable {
     private final PolicyStore policies;
     private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final TagLogs tagLogs;
     private final ExecutorService loaders;
     private final ScheduledExecutorService renewals;
     private final Map<Place, InvalidationListener> listeners = new ConcurrentHashMap<>();
@@ -49,6 +51,7 @@ public final class CacheWorkers implements AutoCloseable {
         this.notCached = new NotCachedReasons(time.clock());
         policies.reports().notCached(notCached::recent);
         this.renewals = time.scheduler("redtier-cache-hold", 1);
+        this.tagLogs = new TagLogs(policies, renewals);
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
@@ -74,6 +77,10 @@ public final class CacheWorkers implements AutoCloseable {
     /** Logs once, and reports to the operator, why a cache does not keep values as they are. */
     public void reportAltered(String cache, String reason) {
         notCached.add(cache, reason);
+    }
+
+    public TagLogs tagLogs() {
+        return tagLogs;
     }
 
     NotCachedReasons notCached() {
@@ -136,6 +143,7 @@ public final class CacheWorkers implements AutoCloseable {
         loaders.shutdownNow();
         threads.forEach(Thread::interrupt);
         awaitLeaseReleases();
+        tagLogs.close();
         renewals.shutdownNow();
         listeners.values().forEach(InvalidationListener::close);
     }

@@ -3,6 +3,7 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 
 /** Converts between cached values and what Redis stores for them. */
@@ -16,5 +17,10 @@ interface EntryCodec<T> {
     /** Returns whether a value says that there is no such thing, so that {@code negativeTtl} applies. */
     default boolean isAbsence(T value) {
         return value == null;
+    }
+
+    /** Returns the tags that a value carries itself. */
+    default Collection<String> tags(T value) {
+        return List.of();
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.tag.EntryTags;
 import java.nio.ByteBuffer;
 
 /**
@@ -8,8 +9,9 @@ import java.nio.ByteBuffer;
  * @param generation of the cache when the load began, see {@link Generations}
  * @param expiresAt  ms since 1970 by the clock of the writer; 0: not needed
  * @param loadMillis duration of the load
+ * @param tags       null in a cache without tags; stored after the value, see {@link TaggedFormat}
  */
-record EntryMetadata(long generation, long expiresAt, int loadMillis) {
+record EntryMetadata(long generation, long expiresAt, int loadMillis, EntryTags tags) {
     /** Of a value that was stored without metadata. */
     static final EntryMetadata NONE = new EntryMetadata(0, 0, 0);
 
@@ -18,6 +20,10 @@ record EntryMetadata(long generation, long expiresAt, int loadMillis) {
     private static final byte MARK = 1;
     /** First byte of an entry that only readers of labels may use, see {@link LabeledCodec}. */
     private static final byte LABELED_MARK = 2;
+
+    EntryMetadata(long generation, long expiresAt, int loadMillis) {
+        this(generation, expiresAt, loadMillis, null);
+    }
 
     static boolean isAtStartOf(byte[] stored) {
         return stored.length >= LENGTH && stored[0] == MARK;

@@ -5,9 +5,12 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.redis.EntryReads;
+import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,23 +29,24 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
         byte[] name = HashFields.utf8(field);
         CacheStore store = snapshot.store(key);
         List<byte[]> parts;
-        long generation = snapshot.generations().latest();
+        Decoded<byte[]> head;
+        CompletableFuture<Void> tags = snapshot.tagging().refresh();
+        snapshot.generations().latest();
         try {
             parts = EntryReads.readFields(
                     snapshot.redis(), snapshot.policy().readFrom(), store.valueKey(), HashFields.METADATA, name);
-        } catch (RedisUnavailableException e) {
+            TagLogs.await(tags);
+            byte[] stored = HashFields.field(parts, HashFields.METADATA);
+            head = stored == null || !EntryMetadata.isAtStartOf(stored) ? null : TaggedFormat.split(stored);
+        } catch (RedisUnavailableException | IOException e) {
             LOG.debug("cache \"{}\" could not read a field", snapshot.name(), e);
             return null;
         }
-        byte[] head = HashFields.field(parts, HashFields.METADATA);
-        if (head == null
-                || !EntryMetadata.isAtStartOf(head)
-                || EntryMetadata.read(head).generation() < generation) {
+        if (head == null || !snapshot.accepts(store, head.metadata())) {
             return null;
         }
-        EntryMetadata metadata = EntryMetadata.read(head);
-        snapshot.generations().observe(metadata.generation());
-        if (HashFields.isAbsent(head)) {
+        EntryMetadata metadata = head.metadata();
+        if (HashFields.isAbsent(head.value())) {
             snapshot.meters().count(Event.NEGATIVE_HIT);
             return new Lookup<>(null, Source.NEGATIVE_HIT);
         }

@@ -46,6 +46,9 @@ final class Generations {
     private volatile long doubtedAt = checkedAt;
     private volatile long copyCheckedAt = System.nanoTime() - MAX_AGE_OF_COPY.toNanos();
     private volatile Duration kept = LONGEST_KEPT;
+    private volatile boolean usesTags;
+    /** The last generation that applies only to readers without tags, see {@code cache_tags_generation.lua}. */
+    private volatile long withoutTags;
 
     /**
      * @param key     where Redis holds it
@@ -72,6 +75,27 @@ final class Generations {
         if (generation > current.get()) {
             current.accumulateAndGet(generation, Math::max);
         }
+    }
+
+    /** Sets whether the cache has tags. If so, generations that an invalidation of tags has started do not apply. */
+    void useTags(boolean enabled) {
+        usesTags = enabled;
+    }
+
+    /** Returns the last known generation of readers without tags. */
+    long currentWithoutTags() {
+        return Math.max(current(), withoutTags);
+    }
+
+    /** Notes the generation of a message. */
+    void announced(String generation) {
+        if (!isOnlyWithoutTags(generation.charAt(0))) {
+            observe(Long.parseLong(generation));
+        }
+    }
+
+    private boolean isOnlyWithoutTags(int firstDigit) {
+        return usesTags && firstDigit == '0';
     }
 
     /** Makes the next read refresh the local copy, however young it is: a change may have been missed. */
@@ -174,12 +198,30 @@ final class Generations {
     }
 
     private void update(byte[] stored, long checked) {
+        if (stored != null && isOnlyWithoutTags(stored[0])) {
+            updateFromCopy(number(stored), checked);
+            return;
+        }
         checkedAt = checked;
         if (stored != null) {
             observe(number(stored));
         } else if (current() > 0 || checked - copyCheckedAt >= MAX_AGE_OF_COPY.toNanos()) {
             copyCheckedAt = checked;
             restore();
+        }
+    }
+
+    /** An invalidation of tags may have overwritten a generation that this process has not seen. The copy still has it. */
+    private void updateFromCopy(long stored, long checked) {
+        try {
+            if (stored != withoutTags) {
+                byte[] copy = redis.get(copyKey);
+                observe(copy == null ? stored : number(copy));
+                withoutTags = stored;
+            }
+            checkedAt = checked;
+        } catch (RedisUnavailableException e) {
+            LOG.debug("could not read the cache generation {}", copyKey, e);
         }
     }
 

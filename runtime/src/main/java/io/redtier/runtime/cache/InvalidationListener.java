@@ -4,8 +4,10 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.tag.TagLog;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +39,12 @@ final class InvalidationListener implements AutoCloseable {
         DaemonThreads.create(this::listen, "redtier-near-" + channel).start();
     }
 
-    /** A cache whose near cache is kept up to date. */
-    record Member(String cache, NearCache<?> near, Generations generations) {}
+    /**
+     * A cache whose near cache is kept up to date.
+     *
+     * @param tagLog null if the cache has no tags
+     */
+    record Member(String cache, NearCache<?> near, Generations generations, TagLog tagLog) {}
 
     /** Message that invalidates one key. */
     static String keyMessage(String cache, String key) {
@@ -98,6 +104,9 @@ final class InvalidationListener implements AutoCloseable {
     /** Refreshes the generation first: a change of it may have been missed while disconnected. */
     private static void enable(Member member) {
         member.generations().expire();
+        if (member.tagLog() != null) {
+            member.tagLog().expire();
+        }
         member.near().enable();
     }
 
@@ -117,13 +126,21 @@ final class InvalidationListener implements AutoCloseable {
         }
         String cache = message.substring(0, end);
         String rest = message.substring(end + 1);
+        if (cache.equals(TagLog.MESSAGE)) {
+            members.keySet().stream()
+                    .map(Member::tagLog)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .forEach(log -> log.onMessage(rest));
+            return;
+        }
         if (message.charAt(end) == KEY) {
             invalidate(cache, KeySchema.keyOf(rest));
             return;
         }
         for (Member member : members.keySet()) {
             if (member.cache().equals(cache)) {
-                member.generations().observe(Long.parseLong(rest));
+                member.generations().announced(rest);
             }
         }
     }

@@ -124,7 +124,7 @@ public final class LabeledCache {
             CacheStore store = snapshot.store(key);
             NearCache.Mark mark = snapshot.mark(key);
             ReadFrom from = snapshot.policy().readFrom();
-            CompletableFuture<Void> generation = snapshot.generations().refresh(operations.calls(), from);
+            CompletableFuture<Void> generation = snapshot.refresh(operations, from);
             return operations
                     .calls()
                     .read(snapshot.redis(), from, store.valueKey(), store.hash())

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -29,6 +30,11 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
     @Override
     public boolean isAbsence(LabeledEntry entry) {
         return entry == null || entry.isAbsence();
+    }
+
+    @Override
+    public Collection<String> tags(LabeledEntry entry) {
+        return entry == null ? List.of() : entry.tags();
     }
 
     @Override

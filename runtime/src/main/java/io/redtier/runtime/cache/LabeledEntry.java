@@ -2,6 +2,8 @@ package io.redtier.runtime.cache;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * A cache entry of a Spring or Quarkus application, still encoded.
@@ -9,12 +11,23 @@ import java.util.Arrays;
  * @param form  how the body is encoded, and who may read it
  * @param label says which key and type the entry belongs to; empty if the plain library or version 0.2.0 wrote it
  * @param body  the value
+ * @param tags  to store with the entry; empty in an entry that was read from Redis
  */
-public record LabeledEntry(Form form, byte[] label, byte[] body) {
+public record LabeledEntry(Form form, byte[] label, byte[] body, Collection<String> tags) {
     /** The most bytes of a body after decompression. */
     public static final int MAX_BODY = 64 << 20;
 
     private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
+
+    /** An entry without tags. */
+    public LabeledEntry(Form form, byte[] label, byte[] body) {
+        this(form, label, body, List.of());
+    }
+
+    /** Returns the same entry with these tags. */
+    public LabeledEntry withTags(Collection<String> given) {
+        return new LabeledEntry(form, label, body, given);
+    }
 
     /** The ordinal is stored. */
     public enum Form {

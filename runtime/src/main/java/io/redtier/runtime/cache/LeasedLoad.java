@@ -8,6 +8,7 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -20,11 +21,16 @@ import org.slf4j.LoggerFactory;
  * @param key        the key, without prefix
  * @param store      the entry in Redis
  * @param owner      of the lease
- * @param generation of the cache before the load
+ * @param version    of the cache before the load
  * @param mark       of the near cache before the load; null if there is none
  */
 record LeasedLoad<T>(
-        CacheSnapshot<T> snapshot, String key, CacheStore store, String owner, long generation, NearCache.Mark mark) {
+        CacheSnapshot<T> snapshot,
+        String key,
+        CacheStore store,
+        String owner,
+        CacheVersion version,
+        NearCache.Mark mark) {
     private static final Logger LOG = LoggerFactory.getLogger(LeasedLoad.class);
     private static final long MIN_PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 100;
@@ -34,17 +40,17 @@ record LeasedLoad<T>(
 
     static <T> LeasedLoad<T> of(CacheSnapshot<T> snapshot, String key) {
         return new LeasedLoad<>(
-                snapshot,
-                key,
-                snapshot.store(key),
-                CacheSnapshot.newOwner(),
-                snapshot.generations().current(),
-                snapshot.mark(key));
+                snapshot, key, snapshot.store(key), CacheSnapshot.newOwner(), snapshot.version(), snapshot.mark(key));
     }
 
     /** Returns the same load under the lease of another owner. */
     LeasedLoad<T> ownedBy(String other) {
-        return new LeasedLoad<>(snapshot, key, store, other, generation, mark);
+        return new LeasedLoad<>(snapshot, key, store, other, version, mark);
+    }
+
+    /** Returns the same load for a value that also gets these tags. */
+    LeasedLoad<T> tagged(Collection<String> tags) {
+        return new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark);
     }
 
     /**
@@ -65,7 +71,7 @@ record LeasedLoad<T>(
                 return new Claim<>(found, reply.granted());
             }
             if (!reply.parts().isEmpty()) {
-                // Unreadable, and deleted by now: ask again at once, for the lease.
+                // Unreadable and deleted by now, or invalidated by a tag: ask again at once, for the lease.
                 continue;
             }
             if (!waited) {
@@ -165,7 +171,7 @@ record LeasedLoad<T>(
 
     /** What is stored of a loaded value; null: nothing. */
     CacheSnapshot.Encoded<T> item(T value, int loadMillis, Duration atMost) {
-        return snapshot.encodeLoaded(value, generation, loadMillis, atMost);
+        return snapshot.encodeLoaded(key, value, version, loadMillis, atMost);
     }
 
     void release() {

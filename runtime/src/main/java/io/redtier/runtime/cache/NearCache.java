@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.Ticker;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Sized;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.tag.EntryTags;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -61,10 +62,11 @@ final class NearCache<T> {
      *
      * @param hit        ready to return, so that a hit allocates nothing
      * @param generation of the cache when it was loaded
+     * @param tags       null in a cache without tags
      * @param freshUntil until when it may be served
      * @param until      until when it may be served while Redis is unavailable
      */
-    record Entry<V>(Lookup<V> hit, long generation, long gaps, long freshUntil, long until) {}
+    record Entry<V>(Lookup<V> hit, long generation, EntryTags tags, long gaps, long freshUntil, long until) {}
 
     /** Detects invalidations between a read of Redis and {@link #put}. */
     record Mark(long changes, long gaps) {}
@@ -111,6 +113,7 @@ final class NearCache<T> {
                                 ? new Entry<>(
                                         new Lookup<>(read.value(), Lookup.Source.NEAR_HIT),
                                         read.metadata().generation(),
+                                        read.metadata().tags(),
                                         mark.gaps(),
                                         now + Math.min(ttlNanos, nanos(left)),
                                         now + Math.min(keptNanos, nanos(left)))

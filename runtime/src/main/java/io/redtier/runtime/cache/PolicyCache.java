@@ -8,6 +8,7 @@ import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExplanation;
 import io.redtier.runtime.CacheLoader;
+import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.CacheWriter;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
@@ -31,7 +32,7 @@ public final class PolicyCache<T> implements Cache<T> {
     private final String name;
     private final ValueCodec<T> codec;
     private final CacheMeters meters;
-    private final CacheSnapshots<T> snapshots;
+    private final SnapshotSource<T> snapshots;
     private final Refresher refresher;
     private final CacheWorkers workers;
 
@@ -65,7 +66,7 @@ public final class PolicyCache<T> implements Cache<T> {
             String name,
             ValueCodec<T> codec,
             CacheMeters meters,
-            CacheSnapshots<T> snapshots,
+            SnapshotSource<T> snapshots,
             Refresher refresher,
             CacheWorkers workers) {
         this.name = name;
@@ -78,7 +79,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     /** The same cache for callers that hold no thread while they wait. */
     public AsyncCache<T> async(AsyncOperations operations) {
-        return new AsyncPolicyCache<>(name, snapshots, refresher, meters, operations);
+        return new AsyncPolicyCache<>(name, snapshots, refresher, meters, operations, workers.tagLogs());
     }
 
     @Override
@@ -181,7 +182,7 @@ public final class PolicyCache<T> implements Cache<T> {
             return false;
         }
         CacheSnapshot.Encoded<T> encoded =
-                snapshot.encode(value, snapshot.generations().latest(), meters.lastLoadMillis());
+                snapshot.encode(key, value, snapshot.latestVersion(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
         boolean done = snapshot.change(
                 "store a value",
@@ -226,6 +227,21 @@ public final class PolicyCache<T> implements Cache<T> {
                                 snapshot.policy().ttl(),
                                 snapshot.channel(),
                                 InvalidationListener.generationMessage(name)));
+    }
+
+    @Override
+    public Cache<T> tagged(String... tags) {
+        return taggedBy(Tagging.fixed(tags));
+    }
+
+    @Override
+    public Cache<T> taggedBy(CacheTagger<? super T> tagger) {
+        return new PolicyCache<>(name, codec, meters, snapshots.taggedBy(tagger), refresher, workers);
+    }
+
+    @Override
+    public boolean invalidateTags(Collection<String> tags) {
+        return workers.tagLogs().invalidate(name, tags);
     }
 
     @Override

@@ -13,7 +13,10 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.PipelinedCalls;
+import io.redtier.runtime.tag.EntryTags;
+import io.redtier.runtime.tag.TagNames;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -207,13 +210,13 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     @Override
     public boolean put(String key, T value, Duration kept) {
         CacheSnapshot<T> snapshot = snapshots.current();
-        return snapshot != null
-                && put(snapshot, key, value, snapshot.generations().latest(), kept);
+        return snapshot != null && put(snapshot, key, value, snapshot.latestVersion(), kept);
     }
 
-    private static <T> boolean put(CacheSnapshot<T> snapshot, String key, T value, long generation, Duration kept) {
+    private static <T> boolean put(
+            CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
         CacheKeys.check(snapshot.name(), key);
-        CacheSnapshot.Encoded<T> encoded = snapshot.encode(value, generation, 0, kept);
+        CacheSnapshot.Encoded<T> encoded = snapshot.encode(key, value, version, 0, kept);
         return encoded != null
                 && changed(
                         snapshot, "store a value", () -> snapshot.store(key).put(encoded.parts(), encoded.ttl()), key);
@@ -243,7 +246,20 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
         @Override
         public boolean storeAt(String key, T value, Duration kept) {
-            return put(load.snapshot(), key, value, load.generation(), kept);
+            return put(load.snapshot(), key, value, load.version(), kept);
+        }
+
+        @Override
+        public CacheLease<T> tagged(Collection<String> tags) {
+            return new HeldLease<>(load.tagged(tags), background, startedAt);
+        }
+
+        @Override
+        public boolean isInvalidated(Collection<String> tags) {
+            Tagging<T> tagging = load.snapshot().tagging();
+            return tagging.isEnabled()
+                    && !tagging.isCurrent(
+                            new EntryTags(TagNames.hashes(tags), load.version().tagPosition()));
         }
 
         @Override

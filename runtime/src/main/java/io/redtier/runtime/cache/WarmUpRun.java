@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 record WarmUpRun<T>(
         String name,
-        CacheSnapshots<T> snapshots,
+        SnapshotSource<T> snapshots,
         PolicyCache<T> cache,
         WarmUpKeys keys,
         BulkCacheLoader<? extends T> loader)

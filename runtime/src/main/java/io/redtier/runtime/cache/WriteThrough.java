@@ -28,9 +28,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
         // First, so that nothing has happened if the value cannot be encoded.
         CacheSnapshot.Encoded<T> encoded = snapshot.policy().invalidation() == Invalidation.Update
                 ? snapshot.encode(
-                        value,
-                        snapshot.generations().latest(),
-                        snapshot.meters().lastLoadMillis())
+                        key, value, snapshot.latestVersion(), snapshot.meters().lastLoadMillis())
                 : null;
         LoadBlock block = new LoadBlock(snapshot.store(key), snapshot.lease());
         boolean written = false;

@@ -41,10 +41,12 @@ import io.redtier.runtime.writebehind.PolicyWriteBehind;
 import io.redtier.runtime.writebehind.PreviousWriteLocations;
 import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -152,6 +154,14 @@ public final class HandleFactory implements AutoCloseable {
                 new CacheHandle(name, type),
                 handle -> new PolicySteps<>(name, cacheJson, type, policies, meters, cacheWorkers, time));
         return found;
+    }
+
+    public boolean invalidateTags(Collection<String> tags) {
+        return cacheWorkers.tagLogs().invalidate(null, tags);
+    }
+
+    public CompletionStage<Boolean> invalidateTagsAsync(Collection<String> tags) {
+        return cacheWorkers.tagLogs().invalidateAsync(null, tags, backgroundTasks.operations);
     }
 
     /** Creates the caches of the integrations with frameworks. */

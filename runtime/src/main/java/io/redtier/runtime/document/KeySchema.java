@@ -50,6 +50,11 @@ public final class KeySchema {
         return keyPrefix + "@copy:{" + generationKey(keyPrefix, cache) + "}";
     }
 
+    /** The key of the log of invalidated tags, {@code <keyPrefix>@tags}. */
+    public static String tagLogKey(String keyPrefix) {
+        return keyPrefix + "@tags";
+    }
+
     /** Who warms a cache up, or that it has been, {@code <keyPrefix><cache>:warm-up}. */
     public static String warmUpKey(String keyPrefix, String cache) {
         return keyPrefix + cache + ":warm-up";

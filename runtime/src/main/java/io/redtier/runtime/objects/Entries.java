@@ -7,11 +7,17 @@ import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts keys and values for one cache and type. What cannot be converted is counted and reported, never thrown. */
-record Entries(String name, LabeledCache redis, ObjectCodec codec) {
+/**
+ * Converts keys and values for one cache and type. What cannot be converted is counted and reported, never thrown.
+ *
+ * @param tags derives the tags of a value; null if values have none
+ */
+record Entries(String name, LabeledCache redis, ObjectCodec codec, Function<Object, Collection<String>> tags) {
     private static final Logger LOG = LoggerFactory.getLogger(Entries.class);
 
     /** Returns null if the call bypasses Redis: the cache is not active, or the key has no stable identity. */
@@ -29,6 +35,16 @@ record Entries(String name, LabeledCache redis, ObjectCodec codec) {
 
     /** Returns null if the value cannot be stored whole. */
     LabeledEntry encode(CacheKey key, Object value) {
+        LabeledEntry entry = encodeValue(key, value);
+        try {
+            return entry == null || tags == null ? entry : entry.withTags(tags.apply(value));
+        } catch (IllegalArgumentException e) {
+            redis.reportUnstorable(e.getMessage());
+            return null;
+        }
+    }
+
+    private LabeledEntry encodeValue(CacheKey key, Object value) {
         try {
             return codec.encode(key, value);
         } catch (NotWholeException e) {

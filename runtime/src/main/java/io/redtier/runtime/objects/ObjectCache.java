@@ -8,11 +8,13 @@ import io.redtier.runtime.cache.LabeledEntry;
 import io.redtier.runtime.cache.SharedLoad;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;
+import java.util.Collection;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +36,16 @@ public final class ObjectCache {
         this.changes = changes;
         this.fallback = fallback;
         this.blockingCalls = blockingCalls;
+    }
+
+    /**
+     * Returns a view of this cache whose values get tags.
+     *
+     * @param tags derives the tags of a value, which may be null; an IllegalArgumentException says why it is not cached
+     */
+    public ObjectCache taggedBy(Function<Object, Collection<String>> tags) {
+        return new ObjectCache(
+                new Entries(entries.name(), redis, entries.codec(), tags), changes, fallback, blockingCalls);
     }
 
     /** Returns the cached value; null for a miss. */

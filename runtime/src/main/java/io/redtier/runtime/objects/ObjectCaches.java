@@ -9,6 +9,7 @@ import io.redtier.runtime.graph.ObjectGraphs;
 import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.lang.reflect.Type;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -71,6 +72,11 @@ public final class ObjectCaches {
         return caches.computeIfAbsent(new Handle(name, json.constructType(type), loader), this::create);
     }
 
+    /** Clears the caches that have no policy, because their values carry no tags. */
+    public void clearFallbacks() {
+        shared.values().stream().map(Shared::fallback).filter(Objects::nonNull).forEach(LocalFallback::clear);
+    }
+
     private ObjectCache create(Handle handle) {
         Shared cache = shared.computeIfAbsent(
                 handle.name(),
@@ -84,7 +90,8 @@ public final class ObjectCaches {
                 new Entries(
                         handle.name(),
                         cache.redis(),
-                        new ObjectCodec(handle.name(), handle.type(), jsonTypes, graphs, signer)),
+                        new ObjectCodec(handle.name(), handle.type(), jsonTypes, graphs, signer),
+                        null),
                 new PendingChanges(
                         type -> parts.changes().apply(handle.name(), type), handle.type(), cache.typeOfChanges()),
                 cache.fallback(),

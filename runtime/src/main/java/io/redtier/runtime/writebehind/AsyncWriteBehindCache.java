@@ -2,11 +2,13 @@ package io.redtier.runtime.writebehind;
 
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -72,5 +74,20 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
     @Override
     public CompletionStage<Boolean> invalidateAll() {
         return values.invalidateAll();
+    }
+
+    @Override
+    public AsyncCache<T> tagged(String... tags) {
+        return changes.async(values.tagged(tags), operations);
+    }
+
+    @Override
+    public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
+        return changes.async(values.taggedBy(tagger), operations);
+    }
+
+    @Override
+    public CompletionStage<Boolean> invalidateTags(Collection<String> tags) {
+        return values.invalidateTags(tags);
     }
 }

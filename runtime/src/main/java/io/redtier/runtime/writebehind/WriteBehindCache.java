@@ -5,6 +5,7 @@ import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExplanation;
 import io.redtier.runtime.CacheLoader;
+import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.CacheWriter;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
@@ -194,6 +195,21 @@ public final class WriteBehindCache<T> implements Cache<T> {
     @Override
     public boolean invalidateAll() {
         return values.invalidateAll();
+    }
+
+    @Override
+    public Cache<T> tagged(String... tags) {
+        return new WriteBehindCache<>(values.tagged(tags), pendingWrites);
+    }
+
+    @Override
+    public Cache<T> taggedBy(CacheTagger<? super T> tagger) {
+        return new WriteBehindCache<>(values.taggedBy(tagger), pendingWrites);
+    }
+
+    @Override
+    public boolean invalidateTags(Collection<String> tags) {
+        return values.invalidateTags(tags);
     }
 
     @Override

@@ -1,0 +1,9 @@
+package io.redtier.runtime.tag;
+
+/**
+ * The tags of a cached value.
+ *
+ * @param hashes   of the tags, see {@link TagNames#hashes}; never modified
+ * @param position in the tag log before the value was loaded; only later invalidations apply to the value
+ */
+public record EntryTags(long[] hashes, long position) {}

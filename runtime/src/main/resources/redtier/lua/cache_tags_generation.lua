@@ -1,0 +1,20 @@
+-- Invalidates a whole cache for readers that do not know tags, such as libraries before 0.3.0. It writes a new generation
+-- with a leading zero. Readers that know tags recognize the zero, and take the generation from the copy instead.
+-- KEYS 1 generation of the cache, 2 its copy
+-- ARGV 1 ttl in ms, longer than that of any value, 2 channel or "" to tell nobody, 3 start of the message
+-- Reply 1
+-- Safe to repeat.
+local stored, copy = redis.call('GET', KEYS[1]) or '0', redis.call('GET', KEYS[2])
+local actual = tonumber(copy or '0')
+if not copy or string.sub(stored, 1, 1) ~= '0' then
+  actual = math.max(actual, tonumber(stored))
+end
+local time = redis.call('TIME')
+local text = '0' .. string.format('%.0f', math.max(tonumber(stored) + 1, actual + 1, time[1] * 1000000 + time[2]))
+local ttl = string.format('%.0f', math.max(tonumber(ARGV[1]), redis.call('PTTL', KEYS[1])))
+redis.call('SET', KEYS[2], string.format('%.0f', actual), 'PX', ttl)
+redis.call('SET', KEYS[1], text, 'PX', ttl)
+if ARGV[2] ~= '' then
+  redis.call('PUBLISH', ARGV[2], ARGV[3] .. text)
+end
+return 1

@@ -1,0 +1,163 @@
+package io.redtier.runtime;
+
+import static io.redtier.runtime.testing.TaggedCaches.TAGS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.testing.OldScripts;
+import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.TaggedCaches;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import redis.clients.jedis.Jedis;
+
+/** An invalidated tag stays invalidated: during a load, when Redis loses the log, and next to older libraries. */
+@Timeout(120)
+class CacheTagGuaranteesIT {
+    @RegisterExtension
+    static final OneRedis REDIS = new OneRedis();
+
+    private static Redtier instance(String fields) {
+        return TaggedCaches.instance(REDIS.server(), fields);
+    }
+
+    /** Each value has its key as its tag. */
+    private static Cache<String> products(Redtier redtier) {
+        return redtier.cache("products", String.class).taggedBy((key, value) -> List.of(key));
+    }
+
+    private static String read(Redtier redtier, String key) {
+        return products(redtier).get(key, same -> "new").value();
+    }
+
+    @Test
+    void aValueWhoseTagIsInvalidatedDuringItsLoadIsNotServed() {
+        try (Redtier one = instance(TAGS);
+                Redtier other = instance(TAGS)) {
+            for (String key : List.of("a", "b")) {
+                products(one).get(key, same -> {
+                    products(other).invalidateTags("a");
+                    return "old";
+                });
+            }
+            assertThat(products(other).get("a", key -> "new")).isEqualTo(new Lookup<>("new", Source.LOADED));
+            assertThat(read(other, "b")).isEqualTo("old");
+        }
+    }
+
+    @Test
+    void evictingTheLogRevivesNothing() {
+        try (Redtier one = instance(TAGS);
+                Jedis redis = REDIS.server().connect()) {
+            products(one).put("a", "old");
+            products(one).invalidateTags("a");
+            assertThat(redis.pttl(TaggedCaches.LOG)).isPositive();
+            redis.del(TaggedCaches.LOG);
+            try (Redtier started = instance(TAGS)) {
+                assertThat(read(started, "a")).isEqualTo("new");
+                assertThat(products(started).get("a", key -> "never").source()).isEqualTo(Source.HIT);
+            }
+        }
+    }
+
+    @Test
+    void theLogIsBoundedAndWhatItDropsStaysInvalid() {
+        try (Redtier one = instance(TAGS);
+                Jedis redis = REDIS.server().connect()) {
+            products(one).put("a", "old");
+            products(one).invalidateTags("a");
+            products(one).invalidateTags(numbered(0, 10));
+            products(one).put("b", "old");
+            products(one).put("t50009", "old");
+            products(one).invalidateTags(numbered(10, 50_010));
+            assertThat(redis.zcard(TaggedCaches.LOG)).isEqualTo(50_001);
+            try (Redtier started = instance(TAGS)) {
+                assertThat(read(started, "a")).isEqualTo("new");
+                assertThat(read(started, "t50009")).as("on the last page").isEqualTo("new");
+                assertThat(read(started, "b")).as("the log still covers it").isEqualTo("old");
+            }
+        }
+    }
+
+    private static List<String> numbered(int from, int to) {
+        return IntStream.range(from, to).mapToObj(i -> "t" + i).toList();
+    }
+
+    @Test
+    void anInvalidationThatAFailoverLosesIsRestoredForAllInstances() {
+        RedisServers.Server primary = REDIS.servers().primary();
+        RedisServers.Server replica = REDIS.servers().replicaOf(primary);
+        try (Redtier one = TaggedCaches.instance(primary, TAGS);
+                Jedis old = primary.connect();
+                Jedis promoted = replica.connect()) {
+            products(one).put("a", "old");
+            await().until(() -> promoted.exists("catalog:products:{a}"));
+            promoted.replicaofNoOne();
+            products(one).invalidateTags("a");
+            try (Redtier other = TaggedCaches.instance(replica, TAGS)) {
+                assertThat(read(other, "a"))
+                        .as("the new primary lacks the invalidation")
+                        .isEqualTo("old");
+                // The new log is now ahead of the lost one.
+                products(other).invalidateTags("unrelated");
+                // Gives the first instance the new primary's data at the address that it knows.
+                old.replicaof("127.0.0.1", replica.port());
+                await().atMost(60, TimeUnit.SECONDS)
+                        .until(() -> old.info("replication").contains("link_status:up"));
+                old.replicaofNoOne();
+            }
+            double floor = old.zscore(TaggedCaches.LOG, "@floor");
+            await().until(() -> {
+                products(one).get("traffic", key -> "any");
+                return old.zscore(TaggedCaches.LOG, "@floor") != floor;
+            });
+            try (Redtier started = TaggedCaches.instance(primary, TAGS)) {
+                assertThat(read(started, "a")).isEqualTo("new");
+            }
+        }
+    }
+
+    @Test
+    void theLeaseScriptOfVersion010TreatsAValueWithTagsAsAbsent() {
+        try (Redtier one = instance(TAGS);
+                Jedis redis = REDIS.server().connect()) {
+            products(one).put("a", "tagged");
+            List<String> keys = List.of("catalog:products:{a}", "catalog:products:{a}:lease");
+            assertThat(new OldScripts(redis).eval("cache_lease", keys, "owner", 1000, 1, "s", 0))
+                    .isEqualTo(List.of(2L));
+        }
+    }
+
+    /** Like older libraries, an instance whose policy has no tags compares only generations. */
+    @Test
+    void readersWithoutTagsLoseTheirOwnValuesAndCanStillInvalidateAll() {
+        try (Redtier current = instance(TAGS);
+                Redtier older = instance("\"ttl\": \"1h\"")) {
+            Cache<String> untagged = older.cache("products", String.class);
+            products(current).put("a", "tagged");
+            assertThat(untagged.get("a", key -> "untagged").value()).isEqualTo("untagged");
+            assertThat(read(current, "a")).as("its tags are unknown").isEqualTo("new");
+
+            untagged.put("b", "old");
+            products(current).put("kept", "old");
+            products(current).invalidateTags("b");
+            await().until(() -> untagged.get("b", key -> "new").value().equals("new"));
+            try (Redtier started = instance(TAGS)) {
+                assertThat(read(started, "b")).isEqualTo("new");
+                assertThat(read(started, "kept")).isEqualTo("old");
+            }
+
+            untagged.invalidateAll();
+            products(current).invalidateTags("unrelated");
+            try (Redtier started = instance(TAGS)) {
+                assertThat(read(started, "kept")).isEqualTo("new");
+            }
+        }
+    }
+}
