@@ -15,8 +15,11 @@ public final class Features {
     /** A limit has a secret key part. */
     public static final String SECRET_KEYS = "secretKeys";
 
+    /** A cache has tags. */
+    public static final String TAGS = "tags";
+
     /** The features that this version implements. */
-    public static final Set<String> SUPPORTED = Set.of(JWT, SECRET_KEYS);
+    public static final Set<String> SUPPORTED = Set.of(TAGS, JWT, SECRET_KEYS);
 
     private Features() {}
 
@@ -34,6 +37,6 @@ public final class Features {
 
     /** Returns the features that a cache uses. An instance that lacks one of them uses the cache without it. */
     public static SortedSet<String> of(CacheEntry cache) {
-        return new TreeSet<>();
+        return new TreeSet<>(cache.hasTags() ? Set.of(TAGS) : Set.of());
     }
 }
