@@ -69,7 +69,7 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [create, patch]
-  # The gateway for clients outside Kubernetes.
+  # The gateway for Redis clients outside Kubernetes, and the rate limit service.
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [create, patch, delete]
@@ -81,6 +81,13 @@ rules:
   - apiGroups: [apps]
     resources: [deployments, daemonsets]
     verbs: [get, list, watch]
+  # Routes that RateLimitPolicies name. The operator watches a kind only while a policy needs it, and never changes a route.
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [httproutes, grpcroutes, gateways]
+    verbs: [list, watch]
+  - apiGroups: [networking.k8s.io]
+    resources: [ingresses]
+    verbs: [list, watch]
   # The operator's own Events, and those in which StatefulSets and Jobs report a rejected pod.
   - apiGroups: [""]
     resources: [events]

@@ -19,6 +19,28 @@ spec:
       path: /q/metrics
       # The namespace in a metric is that of the RedisCluster, not that of the operator.
       honorLabels: true
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: redtier-ratelimit
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "redtier.labels" . | nindent 4 }}
+    {{- with $monitoring.labels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  namespaceSelector:
+    {{- if .Values.watchNamespaces }}
+    matchNames: {{- toYaml .Values.watchNamespaces | nindent 6 }}
+    {{- else }}
+    any: true
+    {{- end }}
+  selector:
+    matchLabels: {redtier.io/component: ratelimit}
+  podMetricsEndpoints:
+    - port: redtier-metrics
 {{- if .Values.injection.enabled }}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -41,9 +41,17 @@ public class NamespaceLimitsCache {
 
     /** Returns the limits of the cluster's namespace, or throws what the API server answered. */
     public NamespaceLimits get(RedisCluster cluster) {
+        return get(cluster.getMetadata().getNamespace(), isIdle(cluster) ? VALID_WHILE_IDLE : VALID);
+    }
+
+    /** Returns the limits of a namespace, or throws what the API server answered. */
+    public NamespaceLimits get(String namespace) {
+        return get(namespace, VALID);
+    }
+
+    private NamespaceLimits get(String namespace, Duration valid) {
         try {
-            return load(cluster.getMetadata().getNamespace(), isIdle(cluster) ? VALID_WHILE_IDLE : VALID)
-                    .join();
+            return load(namespace, valid).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

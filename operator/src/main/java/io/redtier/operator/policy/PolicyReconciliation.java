@@ -4,14 +4,17 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.instances.InstanceReports;
+import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
+import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.status.GatewayReport;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.status.PolicyStatuses;
 import io.redtier.operator.policy.status.PolicyWarnings;
@@ -46,6 +49,8 @@ public class PolicyReconciliation {
     private final PolicyReporter reporter;
     private final CachePurge emptying;
     private final SuspendedCaches suspended;
+    private final RateLimitServices services;
+    private final PolicySettings settings;
     private final Clock clock;
 
     public PolicyReconciliation(
@@ -55,6 +60,8 @@ public class PolicyReconciliation {
             PolicyReporter reporter,
             CachePurge emptying,
             SuspendedCaches suspended,
+            RateLimitServices services,
+            PolicySettings settings,
             Clock clock) {
         this.watch = watch;
         this.publisher = publisher;
@@ -62,6 +69,8 @@ public class PolicyReconciliation {
         this.reporter = reporter;
         this.emptying = emptying;
         this.suspended = suspended;
+        this.services = services;
+        this.settings = settings;
         this.clock = clock;
     }
 
@@ -97,12 +106,20 @@ public class PolicyReconciliation {
                 .filter(result -> policy.targets().contains(result.workload()))
                 .map(result -> result.about(policy.id(), warnings(policy, result.workload())))
                 .toList();
-        PolicyStatus status =
-                PolicyStatuses.of(policy, targets, notReady(policy), bypasses(policy), before, clock.instant());
+        PolicyStatus status = PolicyStatuses.of(
+                policy,
+                targets,
+                notReady(policy),
+                bypasses(policy),
+                services.health(policy.id().namespace()),
+                before,
+                clock.instant());
         CachePurge.Outcome emptied = emptying.emptyIfRequested(policy, targets, before);
         show(emptied, policy, before, status);
         Optional<Duration> again = Stream.concat(
-                        emptied.again().stream(), publishResults.stream().flatMap(result -> result.again().stream()))
+                        Stream.of(emptied.again(), crdCheck(policy)),
+                        publishResults.stream().map(PublishResult::again))
+                .flatMap(Optional::stream)
                 .min(Duration::compareTo);
         if (!emptied.isNew() && isAboutToBeEnforced(targets, before, status)) {
             return new Outcome(Optional.empty(), again);
@@ -112,6 +129,7 @@ public class PolicyReconciliation {
         }
         report(object, policy, targets, before, status);
         reportEnforced(object, before, status);
+        reportService(object, before, status);
         reportNew(PolicyStatuses.NOT_INTERCEPTED, object, before, status);
         PolicyWarnings.TYPES.forEach(type -> reportNew(type, object, before, status));
         reportNew(WithheldResponses.RESPONSES_NOT_CACHED, object, before, status);
@@ -121,6 +139,13 @@ public class PolicyReconciliation {
             reporter.emptied(object, emptied.emptied());
         }
         return new Outcome(status.equals(before) ? Optional.empty() : Optional.of(status), again);
+    }
+
+    /** No watched object changes when a CRD is installed. */
+    private Optional<Duration> crdCheck(Policy policy) {
+        return Optional.of(settings.crdCheck())
+                .filter(interval -> !policy.attachment().routes().isEmpty()
+                        && watch.routes().awaitsCrd(policy.id().namespace()));
     }
 
     private void show(CachePurge.Outcome emptied, Policy policy, PolicyStatus before, PolicyStatus status) {
@@ -223,6 +248,15 @@ public class PolicyReconciliation {
         if (isNew && PolicyStatuses.ENFORCED.equals(enforced.getReason())) {
             reporter.enforced(object, enforced.getMessage());
         }
+    }
+
+    private void reportService(HasMetadata object, PolicyStatus before, PolicyStatus after) {
+        Conditions.find(after.getConditions(), GatewayReport.SERVICE_READY)
+                .filter(condition -> "False".equals(condition.getStatus())
+                        && !GatewayReport.NO_READY_PODS.equals(condition.getReason()))
+                .filter(condition ->
+                        before == null || !condition.getReason().equals(reason(before, GatewayReport.SERVICE_READY)))
+                .ifPresent(condition -> reporter.notEnforced(object, condition.getReason(), condition.getMessage()));
     }
 
     /** Of a condition that is only there when something is wrong. */

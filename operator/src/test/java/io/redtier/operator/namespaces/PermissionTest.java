@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class PermissionTest {
 
+    /** The operator also runs without these permissions. */
+    private static final List<String> ROUTES = List.of("httproutes", "grpcroutes", "gateways", "ingresses");
+
     @Test
     void theOperatorChecksEverythingThatTheChartLetsItWatch() throws IOException {
         String template = Files.readString(Path.of("../helm/redtier/templates/_rules.tpl"));
@@ -20,6 +23,7 @@ class PermissionTest {
 
         List<Permission> granted = role.getRules().stream()
                 .filter(rule -> rule.getVerbs().contains("watch"))
+                .filter(rule -> !ROUTES.containsAll(rule.getResources()))
                 .flatMap(rule -> rule.getResources().stream().flatMap(resource -> rule.getVerbs().stream()
                         .filter(List.of("list", "watch")::contains)
                         .map(verb -> new Permission(verb, rule.getApiGroups().get(0), resource))))

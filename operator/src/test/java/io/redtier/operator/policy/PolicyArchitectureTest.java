@@ -14,12 +14,13 @@ class PolicyArchitectureTest {
     @ArchTest
     static final ArchRule THE_RULES_DECIDE_AND_TOUCH_NOTHING = classes()
             .that()
-            .resideInAPackage("io.redtier.operator.policy.rules")
+            .resideInAnyPackage("io.redtier.operator.policy.rules", "io.redtier.operator.policy.routes")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
                     "io.redtier.operator.policy.rules",
+                    "io.redtier.operator.policy.routes",
                     "io.redtier.runtime.document",
                     "io.redtier.crds..",
                     "io.fabric8.kubernetes.api.model..",

@@ -19,12 +19,14 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.instances.InstanceReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
+import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
 import io.redtier.operator.policy.status.PolicyReporter;
@@ -93,15 +95,26 @@ public final class PolicyWorld implements AutoCloseable {
 
     private Operator start(KubernetesClient kubernetes) {
         Settings settings = Settings.with(Map.of(
-                "redtier.redis.connect-timeout", "10s",
-                "redtier.redis.read-timeout", "10s",
-                "redtier.policy.verify-every", "1s",
-                "redtier.policy.move-grace", "2s",
-                "redtier.policy.retry-first", "100ms",
-                "redtier.policy.retry-max", "2s",
-                "redtier.policy.give-up-after", "2s",
-                "redtier.policy.namespace-policies", Integer.toString(MOST_POLICIES),
-                "redtier.policy.namespace-reports", Integer.toString(MOST_OF_REPORTS)));
+                "redtier.redis.connect-timeout",
+                "10s",
+                "redtier.redis.read-timeout",
+                "10s",
+                "redtier.policy.verify-every",
+                "1s",
+                "redtier.policy.move-grace",
+                "2s",
+                "redtier.policy.crd-check",
+                "200ms",
+                "redtier.policy.retry-first",
+                "100ms",
+                "redtier.policy.retry-max",
+                "2s",
+                "redtier.policy.give-up-after",
+                "2s",
+                "redtier.policy.namespace-policies",
+                Integer.toString(MOST_POLICIES),
+                "redtier.policy.namespace-reports",
+                Integer.toString(MOST_OF_REPORTS)));
         Clock clock = Clock.systemUTC();
         PolicyWatch watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
         PolicyReporter reporter =
@@ -109,8 +122,11 @@ public final class PolicyWorld implements AutoCloseable {
         RedisDocuments documents = new RedisDocuments(settings.operator());
         CachePurge emptying = new CachePurge(watch, kubernetes, documents, clock);
         SuspendedCaches suspended = new SuspendedCaches(emptying);
+        RateLimitServices services =
+                new RateLimitServices(watch, settings.injection(), new NamespaceLimitsCache(kubernetes, clock));
         WorkloadPublisher publisher =
-                new WorkloadPublisher(watch, kubernetes, documents, reporter, suspended, settings.policy(), clock) {
+                new WorkloadPublisher(
+                        watch, kubernetes, documents, reporter, suspended, services, settings.policy(), clock) {
                     @Override
                     public PublishResult publish(Workload workload) {
                         publications.merge(workload.namespace(), 1, Integer::sum);
@@ -118,8 +134,8 @@ public final class PolicyWorld implements AutoCloseable {
                     }
                 };
         InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), clock);
-        PolicyReconciliation control =
-                new PolicyReconciliation(watch, publisher, reports, reporter, emptying, suspended, clock);
+        PolicyReconciliation control = new PolicyReconciliation(
+                watch, publisher, reports, reporter, emptying, suspended, services, settings.policy(), clock);
         OrphanedUsers orphanedUsers =
                 new OrphanedUsers(watch, publisher, kubernetes, documents, reporter, settings.policy(), clock);
         PolicyRemoval policyRemoval =
@@ -197,6 +213,11 @@ public final class PolicyWorld implements AutoCloseable {
     /** Lets no write of the operator through of which the path holds {@code part}; null for all again. */
     void lose(String part) {
         operatorClient.lose(part);
+    }
+
+    /** Denies the operator's requests whose path has this ending; null for none. */
+    void deny(String ending) {
+        operatorClient.deny(ending);
     }
 
     /** Makes objects. */

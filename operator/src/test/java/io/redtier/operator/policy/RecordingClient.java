@@ -1,5 +1,6 @@
 package io.redtier.operator.policy;
 
+import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -22,6 +23,7 @@ final class RecordingClient implements AutoCloseable {
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final List<String> readsOfAllSecrets = new CopyOnWriteArrayList<>();
     private volatile String lost;
+    private volatile String denied;
 
     RecordingClient(EmbeddedCluster cluster) {
         try {
@@ -31,6 +33,12 @@ final class RecordingClient implements AutoCloseable {
                         @Override
                         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
                             String path = request.uri().getPath();
+                            if (denied != null && path.endsWith(denied)) {
+                                throw new KubernetesClientException(new StatusBuilder()
+                                        .withCode(403)
+                                        .withMessage("forbidden")
+                                        .build());
+                            }
                             if (request.method().equals("GET")
                                     && path.endsWith("/secrets")
                                     && !String.valueOf(request.uri().getQuery()).contains("labelSelector=")) {
@@ -75,6 +83,11 @@ final class RecordingClient implements AutoCloseable {
     /** Lets no write of the operator through of which the path holds {@code part}; null for all again. */
     void lose(String part) {
         lost = part;
+    }
+
+    /** Denies requests whose path has this ending, as RBAC would; null for none. */
+    void deny(String ending) {
+        denied = ending;
     }
 
     @Override

@@ -42,6 +42,10 @@ public interface PolicySettings {
     @WithDefault("24h")
     Duration moveGraceMax();
 
+    /** How often the operator checks whether the missing CRD of a targeted route has been installed. */
+    @WithDefault("5s")
+    Duration crdCheck();
+
     /** How many policies of one namespace are read; the newest wait. */
     @WithDefault("2000")
     int namespacePolicies();

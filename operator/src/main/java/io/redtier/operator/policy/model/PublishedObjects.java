@@ -129,7 +129,8 @@ public final class PublishedObjects {
                 .toList();
     }
 
-    private static ObjectMeta metadata(String name, Workload workload, Collection<Policy> owners) {
+    /** Returns the metadata of an object that is published for a workload and owned by its policies. */
+    public static ObjectMeta metadata(String name, Workload workload, Collection<Policy> owners) {
         return new ObjectMetaBuilder()
                 .withNamespace(workload.namespace())
                 .withName(name)

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.model;
 
+import io.redtier.operator.policy.routes.RouteTables;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.runtime.document.PolicyDocument;
@@ -45,6 +46,7 @@ public final class UnchangedSince {
     private static boolean isSame(PolicyId policy, PolicyDocument before, PolicyDocument document) {
         PolicyPart part = PolicyPart.of(policy, document);
         return part.equals(PolicyPart.of(policy, before))
+                && RouteTables.partOf(policy.source(), document).equals(RouteTables.partOf(policy.source(), before))
                 && part.clusters().stream()
                         .allMatch(name -> Objects.equals(
                                 before.clusters().get(name), document.clusters().get(name)));

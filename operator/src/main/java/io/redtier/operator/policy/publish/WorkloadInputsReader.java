@@ -1,5 +1,8 @@
 package io.redtier.operator.policy.publish;
 
+import io.redtier.operator.policy.routes.NamespaceRoutes;
+import io.redtier.operator.policy.routes.RateLimitService;
+import io.redtier.operator.policy.routes.RouteRef;
 import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
@@ -42,7 +45,22 @@ record WorkloadInputsReader(PolicyWatch watch) {
                 facts,
                 neighbours,
                 labels,
-                published);
+                published,
+                routes(workload, policies));
+    }
+
+    private NamespaceRoutes routes(Workload workload, List<Policy> policies) {
+        if (!RateLimitService.is(workload)) {
+            return NamespaceRoutes.NONE;
+        }
+        return watch.routes()
+                .read(
+                        workload.namespace(),
+                        policies.stream()
+                                .filter(policy -> !policy.deleted())
+                                .flatMap(policy -> policy.attachment().routes().stream())
+                                .map(RouteRef::kind)
+                                .collect(Collectors.toSet()));
     }
 
     /** Who has found it once goes on: a workload that is scaled to nothing is still the same. */

@@ -4,10 +4,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
 import io.redtier.operator.policy.redis.DocumentSigner;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.RedisDocumentSync;
 import io.redtier.operator.policy.redis.RedisDocuments;
+import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.Resolution;
 import io.redtier.operator.policy.rules.WorkloadInputs;
@@ -37,6 +39,7 @@ public class WorkloadPublisher {
     private final PolicyWatch watch;
     private final RedisDocuments redis;
     private final DocumentWriter writer;
+    private final RateLimitServices services;
     private final Bindings bindings;
     private final DocumentConfigMaps configMaps;
     private final EndpointBackoff backoff;
@@ -51,11 +54,13 @@ public class WorkloadPublisher {
             RedisDocuments redis,
             PolicyReporter reporter,
             SuspendedCaches suspended,
+            RateLimitServices services,
             PolicySettings settings,
             Clock clock) {
         this.watch = watch;
         this.redis = redis;
         this.writer = new DocumentWriter(watch, client, reporter, suspended, settings, clock);
+        this.services = services;
         this.bindings = new Bindings(watch);
         this.configMaps = new DocumentConfigMaps(watch);
         this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.retryMax());
@@ -99,8 +104,8 @@ public class WorkloadPublisher {
         PublishResult result;
         try {
             result = resolution.document().isPresent()
-                    ? writer.publish(inputs, resolution, state)
-                    : writer.withdraw(inputs, resolution, state);
+                    ? publish(inputs, resolution, state)
+                    : withdraw(inputs, resolution, state);
         } catch (KubernetesClientException e) {
             if (!ServerRefusal.is(e)) {
                 throw e;
@@ -114,6 +119,23 @@ public class WorkloadPublisher {
             forget(workload);
         }
         return result;
+    }
+
+    /** The pods of a rate limit service mount the document, so the document comes first. */
+    private PublishResult publish(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
+        PublishResult result = writer.publish(inputs, resolution, state);
+        if (RateLimitService.is(inputs.workload())) {
+            services.apply(inputs.workload().namespace(), resolution.inForce(inputs.policies()));
+        }
+        return result;
+    }
+
+    /** The document goes last, because a restarted operator finds what is left to remove by the ConfigMap. */
+    private PublishResult withdraw(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
+        if (RateLimitService.is(inputs.workload())) {
+            services.remove(inputs.workload().namespace());
+        }
+        return writer.withdraw(inputs, resolution, state);
     }
 
     /** Takes note of what is published for a workload before that can go. */

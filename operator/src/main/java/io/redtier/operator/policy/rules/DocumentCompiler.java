@@ -48,7 +48,11 @@ public final class DocumentCompiler {
         ClaimedNames claimed = new ClaimedNames();
         for (Policy policy : policies) {
             acceptances.put(policy.id(), decide(policy, claimed, inputs, held));
-            claimed.add(policy.id(), policy.errors().isEmpty() ? policy.part() : inputs.publishedPart(policy.id()));
+            claimed.add(
+                    policy.id(),
+                    policy.errors().isEmpty()
+                            ? RouteDecisions.part(policy, inputs)
+                            : inputs.publishedPart(policy.id()));
         }
         Merged merged = merge(policies, acceptances, inputs);
         if (merged.size() > LARGEST_DOCUMENT) {
@@ -58,7 +62,9 @@ public final class DocumentCompiler {
         for (Policy policy : policies) {
             decisions.put(
                     policy.id(),
-                    new Decision(acceptances.get(policy.id()), merged.inForce().get(policy.id())));
+                    new Decision(
+                            RouteDecisions.reported(policy, acceptances.get(policy.id()), inputs),
+                            merged.inForce().get(policy.id())));
         }
         return new Resolution(decisions, merged.document());
     }
@@ -73,7 +79,7 @@ public final class DocumentCompiler {
         if (notFound.isPresent()) {
             return Acceptance.rejected(Reason.TARGET_NOT_FOUND, "spec.targetRefs: " + notFound.get());
         }
-        return older.firstIn(policy.part())
+        return older.firstIn(RouteDecisions.part(policy, inputs))
                 .map(claim -> Acceptance.rejected(
                         Reason.CONFLICTED,
                         claim.field() + ": the older " + claim.owner() + " already uses this name for "
@@ -130,7 +136,7 @@ public final class DocumentCompiler {
         Map<PolicyId, InForce> inForce = new HashMap<>();
         for (Policy policy : policies) {
             if (acceptances.get(policy.id()).isAccepted()) {
-                parts.add(policy.part());
+                parts.add(RouteDecisions.part(policy, inputs));
                 inForce.put(policy.id(), InForce.CURRENT);
             }
         }
@@ -141,7 +147,12 @@ public final class DocumentCompiler {
             }
         }
         boolean anything = inForce.values().stream().anyMatch(state -> state != InForce.NOTHING);
-        return new Merged(inForce, anything ? Optional.of(document(parts.sum(), inputs)) : Optional.empty());
+        return new Merged(
+                inForce,
+                anything
+                        ? Optional.of(
+                                RouteDecisions.withRoutes(document(parts.sum(), inputs), policies, inForce, inputs))
+                        : Optional.empty());
     }
 
     private static PolicyPart stillAdmitted(Policy policy, WorkloadInputs inputs) {

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.rules;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.runtime.document.Workload;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
  * @param doubts values that were taken earlier and are hardly meant, each with field and remedy
  * @param suspended whether its limits let all through for now, or its caches ask the loader at every read
  * @param emptyRequest whose caches a person wants to be empty
+ * @param attachment its routes; if it has any, {@code targets} includes the rate limit service of its namespace
  */
 public record Policy(
         PolicyId id,
@@ -47,7 +49,8 @@ public record Policy(
         List<String> errors,
         List<String> doubts,
         boolean suspended,
-        EmptyRequest emptyRequest) {
+        EmptyRequest emptyRequest,
+        Attachment attachment) {
 
     /** Oldest first, then by name: the earlier one of two that collide wins. */
     public static final Comparator<Policy> BY_AGE =
@@ -59,6 +62,44 @@ public record Policy(
         uses = List.copyOf(uses);
         errors = List.copyOf(errors);
         doubts = List.copyOf(doubts);
+    }
+
+    /** Creates a policy that targets no routes. */
+    public Policy(
+            PolicyId id,
+            String uid,
+            long generation,
+            Instant created,
+            boolean deleted,
+            List<Workload> targets,
+            Map<Workload, LabelSelector> selectors,
+            boolean topKeys,
+            String keyPrefix,
+            List<ClusterUse> uses,
+            PolicyPart part,
+            Reason refusal,
+            List<String> errors,
+            List<String> doubts,
+            boolean suspended,
+            EmptyRequest emptyRequest) {
+        this(
+                id,
+                uid,
+                generation,
+                created,
+                deleted,
+                targets,
+                selectors,
+                topKeys,
+                keyPrefix,
+                uses,
+                part,
+                refusal,
+                errors,
+                doubts,
+                suspended,
+                emptyRequest,
+                Attachment.NONE);
     }
 
     /** The RedisClusters that it names, sorted. */

@@ -10,6 +10,7 @@ import io.redtier.crds.ClusterKind;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.values.ValueWarnings;
+import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.Policy.ClusterUse;
 import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
@@ -61,7 +62,7 @@ public final class PolicyReader {
     public static Policy unread(PolicyKind kind, ObjectMeta metadata, Object spec, String why) {
         PolicyId id = new PolicyId(kind, metadata.getNamespace(), metadata.getName());
         JsonNode content = JSON.valueToTree(spec);
-        Targets targets = Targets.read(id.namespace(), content.path("targetRefs"), new ArrayList<>());
+        Targets targets = Targets.read(id, content.path("targetRefs"), new ArrayList<>());
         return new Policy(
                 id,
                 metadata.getUid(),
@@ -78,7 +79,8 @@ public final class PolicyReader {
                 List.of(why),
                 List.of(),
                 false,
-                EmptyRequest.NONE);
+                EmptyRequest.NONE,
+                RouteTargets.read(kind, content, new ArrayList<>()));
     }
 
     private static long generation(ObjectMeta metadata) {
@@ -93,7 +95,8 @@ public final class PolicyReader {
     private static Policy read(PolicyKind kind, ObjectMeta metadata, JsonNode spec) {
         PolicyId id = new PolicyId(kind, metadata.getNamespace(), metadata.getName());
         List<String> errors = new ArrayList<>();
-        Targets targets = Targets.read(id.namespace(), spec.path("targetRefs"), errors);
+        Targets targets = Targets.read(id, spec.path("targetRefs"), errors);
+        Attachment attachment = RouteTargets.read(kind, spec, errors);
         String keyPrefix = kind == PolicyKind.CACHE ? spec.path("keyPrefix").asText("") : null;
         if (keyPrefix != null) {
             KeyPrefixes.check(keyPrefix).ifPresent(problem -> errors.add("spec.keyPrefix: " + problem));
@@ -119,7 +122,8 @@ public final class PolicyReader {
                 errors,
                 ValueWarnings.ofPolicy(JSON.convertValue(spec, new TypeReference<>() {})),
                 PolicyFragment.isSuspended(spec),
-                emptyRequest(kind, metadata));
+                emptyRequest(kind, metadata),
+                attachment);
     }
 
     private static EmptyRequest emptyRequest(PolicyKind kind, ObjectMeta metadata) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * The workloads that a policy names. Immutable.
  *
- * @param workloads in the order of the policy, without repetition
+ * @param workloads in the order of the policy, without repetition; the namespace's rate limit service stands for all routes
  * @param selectors labels of the pods of those that are of a kind which is not watched itself; only such as the API
  *     server takes
  */
@@ -28,12 +29,23 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
     private static final Set<String> WATCHED = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
     /** Reads {@code spec.targetRefs}; what is wrong is added to {@code errors}. */
-    static Targets read(String namespace, JsonNode refs, List<String> errors) {
+    static Targets read(PolicyId policy, JsonNode refs, List<String> errors) {
+        String namespace = policy.namespace();
         Set<Workload> found = new LinkedHashSet<>();
         Map<Workload, LabelSelector> selectors = new LinkedHashMap<>();
         for (int i = 0; i < refs.size(); i++) {
             JsonNode ref = refs.get(i);
             String field = "spec.targetRefs[" + i + "]";
+            if (RouteTargets.route(ref).isPresent()) {
+                if (policy.kind() == PolicyKind.RATE_LIMIT) {
+                    found.add(RateLimitService.workload(namespace));
+                } else {
+                    errors.add(
+                            field
+                                    + ": only a RateLimitPolicy can target a route or a Gateway; target the workload behind the route");
+                }
+                continue;
+            }
             Workload target = new Workload(
                     namespace,
                     ref.path("kind").asText("Deployment"),
@@ -66,6 +78,11 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
                     + " is not a supported target; use group apps with kind Deployment, StatefulSet or"
                     + " DaemonSet, or the group of another kind with a selector for its pods");
         }
+        if (RateLimitService.is(target)) {
+            problems.add(
+                    field
+                            + ": this kind and name are reserved for the operator's rate limit service; target a route instead");
+        }
         if (target.name().length() > PublishedNames.longestWorkloadName(target)) {
             problems.add(field + ".name: " + target.name().length()
                     + " characters are too many for the names of the ConfigMap and Secret; use a workload whose"
@@ -86,7 +103,7 @@ record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors)
      * What the API server takes for a selector of labels: one that it does not take finds nothing and can't be watched. The
      * rules are those of Kubernetes ("Labels and Selectors"). Pure.
      */
-    private static final class Selectors {
+    static final class Selectors {
 
         private static final String NAME = "[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?";
         private static final String DNS_LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";

@@ -1,6 +1,8 @@
 package io.redtier.operator.policy.rules;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.redtier.operator.policy.routes.NamespaceRoutes;
+import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.util.Collection;
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
  *     name; may hold {@code policies} and others
  * @param namespaceLabels the labels of the namespaces of {@code policies} and {@code neighbours}
  * @param published the document in force; null if there is none
+ * @param routes those of the namespace, if the workload is a rate limit service
  */
 public record WorkloadInputs(
         Workload workload,
@@ -31,7 +34,30 @@ public record WorkloadInputs(
         Map<ClusterId, ClusterFacts> clusters,
         Collection<Policy> neighbours,
         Map<String, Map<String, String>> namespaceLabels,
-        PolicyDocument published) {
+        PolicyDocument published,
+        NamespaceRoutes routes) {
+
+    /** Creates the inputs of a workload that is not a rate limit service. */
+    public WorkloadInputs(
+            Workload workload,
+            boolean workloadExists,
+            Set<PolicyId> podless,
+            List<Policy> policies,
+            Map<ClusterId, ClusterFacts> clusters,
+            Collection<Policy> neighbours,
+            Map<String, Map<String, String>> namespaceLabels,
+            PolicyDocument published) {
+        this(
+                workload,
+                workloadExists,
+                podless,
+                policies,
+                clusters,
+                neighbours,
+                namespaceLabels,
+                published,
+                NamespaceRoutes.NONE);
+    }
 
     /** Whether an existing cluster admits policies of a namespace. */
     public boolean admits(ClusterFacts cluster, String namespace) {
@@ -56,13 +82,17 @@ public record WorkloadInputs(
         PolicyDocument believed = PolicyDocument.of(
                         published.workload(), published.clusters(), rest.caches(), rest.locks(), rest.limits())
                 .withQueues(rest.queues())
+                .withGateway(published.gateway())
                 .withGeneration(published.generation());
         return new WorkloadInputs(
-                workload, workloadExists, podless, policies, clusters, neighbours, namespaceLabels, believed);
+                workload, workloadExists, podless, policies, clusters, neighbours, namespaceLabels, believed, routes);
     }
 
     /** Why {@code policy} does not find the workload; empty if it does. */
     Optional<String> notFound(Policy policy) {
+        if (RateLimitService.is(workload)) {
+            return RouteDecisions.noneFound(policy, this);
+        }
         LabelSelector selector = policy.selectors().get(workload);
         if (selector != null) {
             return podless.contains(policy.id())

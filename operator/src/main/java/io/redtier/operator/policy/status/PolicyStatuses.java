@@ -4,6 +4,7 @@ import io.redtier.crds.policy.InstancesStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.PublishedDocument;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.rules.Acceptance;
 import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.ClusterId;
@@ -40,6 +41,17 @@ public final class PolicyStatuses {
 
     private PolicyStatuses() {}
 
+    /** Returns the status of a policy that targets no routes. */
+    static PolicyStatus of(
+            Policy policy,
+            List<PublishResult> publishResults,
+            Map<ClusterId, String> notReady,
+            List<SidecarBypassCheck> bypasses,
+            PolicyStatus before,
+            Instant now) {
+        return of(policy, publishResults, notReady, bypasses, ServiceHealth.ABSENT, before, now);
+    }
+
     /**
      * The status to write.
      *
@@ -47,6 +59,7 @@ public final class PolicyStatuses {
      * @param publishResults for its targets, in their order
      * @param notReady why RedisClusters that it names are not ready although they took the document
      * @param bypasses the ways on which requests get past it
+     * @param service the rate limit service of its namespace
      * @param before the status as it is; may be null
      * @param now the time, for conditions that change
      */
@@ -55,6 +68,7 @@ public final class PolicyStatuses {
             List<PublishResult> publishResults,
             Map<ClusterId, String> notReady,
             List<SidecarBypassCheck> bypasses,
+            ServiceHealth service,
             PolicyStatus before,
             Instant now) {
         Map<PublishResult, Decision> decisions = new LinkedHashMap<>();
@@ -74,8 +88,15 @@ public final class PolicyStatuses {
             status.setInstances(instances(since));
             RecentActivity.show(policy, List.copyOf(decisions.keySet()), before, status, now);
         }
-        List<StatusCondition> conditions =
-                new ArrayList<>(List.of(accepted(policy, decisions), enforced(policy, decisions, since, notReady)));
+        Optional<GatewayReport> gateway = GatewayReport.of(policy, since.keySet(), service);
+        StatusCondition enforced = enforced(policy, decisions, since, notReady);
+        List<StatusCondition> conditions = new ArrayList<>(List.of(
+                accepted(policy, decisions),
+                gateway.map(report -> report.enforced(enforced)).orElse(enforced)));
+        gateway.ifPresent(report -> {
+            status.setGateway(report.status());
+            conditions.addAll(report.conditions(before));
+        });
         if (!documents.isEmpty()) {
             notIntercepted(bypasses).ifPresent(conditions::add);
             WithheldResponses.condition(policy, decisions.keySet(), before).ifPresent(conditions::add);
@@ -177,6 +198,13 @@ public final class PolicyStatuses {
                     ENFORCED,
                     NOT_ACCEPTED,
                     "this policy is not in effect for " + nowhere + "; see the Accepted condition");
+        }
+        if (decisions.values().stream()
+                .anyMatch(decision -> !decision.acceptance().isAccepted())) {
+            return StatusCondition.isFalse(
+                    ENFORCED,
+                    NOT_ACCEPTED,
+                    "this policy is in effect only for the routes in status.gateway.routes; see the Accepted condition");
         }
         return OutdatedInstances.condition(policy.part(), since.keySet()).orElseGet(() -> reported(since));
     }

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.status;
 
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.rules.ForeignPaths;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyKind;
@@ -98,6 +99,7 @@ public final class PolicyWarnings {
         }
         List<String> workloads = new ArrayList<>();
         TreeSet<String> proxies = new TreeSet<>();
+        TreeSet<String> settings = new TreeSet<>();
         publishResults.forEach(result -> {
             List<String> named = result.instances().reports().stream()
                     .map(InstanceReport::untrustedProxies)
@@ -108,6 +110,10 @@ public final class PolicyWarnings {
             if (!named.isEmpty()) {
                 workloads.add(PublishedNames.text(result.workload()));
                 proxies.addAll(named);
+                settings.add(
+                        RateLimitService.is(result.workload())
+                                ? "spec.gateway.trustedProxies"
+                                : "the pod annotation redtier.io/trusted-proxies");
             }
         });
         if (workloads.isEmpty()) {
@@ -119,8 +125,8 @@ public final class PolicyWarnings {
                 CLIENTS_COUNT_AS_ONE,
                 PROXY_NOT_TRUSTED,
                 limits + ": clients of " + String.join(", ", workloads) + " behind an untrusted proxy" + where
-                        + " count as one client. If the proxy is yours, add its network to the pod annotation"
-                        + " redtier.io/trusted-proxies"));
+                        + " count as one client. If the proxy is yours, add its network to "
+                        + String.join(" and ", settings)));
     }
 
     /** Whom it counts, or whether it does. */

@@ -7,6 +7,7 @@ import io.redtier.crds.policy.TopKey;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
@@ -61,7 +62,7 @@ final class RecentActivity {
             each(publishResults, (document, report) -> report.limits().forEach((name, count) -> {
                 if (document.limits().containsKey(name)
                         && document.limits().get(name).policy().equals(policy)) {
-                    counts.merge(name, count, LimitCounts::plus);
+                    counts.merge(GatewayEntry.plainLimit(name), count, LimitCounts::plus);
                 }
             }));
             List<LimitStatus> limits = new ArrayList<>();

@@ -55,6 +55,8 @@ public class PolicyWatch {
     private final Workloads workloads;
     private final InjectedPods injectedPods;
     private final SelectedPods selectedPods;
+    private final WatchedRoutes routes;
+    private final ServiceObjects serviceObjects;
 
     private volatile boolean complete;
     private Informers informers;
@@ -87,6 +89,8 @@ public class PolicyWatch {
         this.workloads = new Workloads(client, scope, affectedPolicies::tell);
         this.injectedPods = new InjectedPods(client, scope, affectedPolicies::tell);
         this.selectedPods = new SelectedPods(client, affectedPolicies::tell, this::isSelected);
+        this.routes = new WatchedRoutes(client, scope, settings, affectedPolicies::tell);
+        this.serviceObjects = new ServiceObjects(client, scope, affectedPolicies::publishedChanged);
         this.indexer = new PolicyIndexer(
                 book,
                 new NamespaceQuota(settings.namespacePolicies(), settings.namespaceBytes()),
@@ -155,6 +159,7 @@ public class PolicyWatch {
         userSecrets = new UserSecrets(ownSecrets);
         workloads.addTo(informers);
         injectedPods.addTo(informers);
+        serviceObjects.addTo(informers);
         try {
             informers.start();
         } catch (RuntimeException e) {
@@ -221,6 +226,7 @@ public class PolicyWatch {
         if (informers != null) {
             informers.stop();
             selectedPods.stop();
+            routes.stop();
             informers = null;
         }
     }
@@ -273,6 +279,16 @@ public class PolicyWatch {
     /** The pods that ask for the sidecar. */
     public InjectedPods injectedPods() {
         return injectedPods;
+    }
+
+    /** Returns the routes that policies target. */
+    public WatchedRoutes routes() {
+        return routes;
+    }
+
+    /** Returns the Kubernetes objects of the rate limit services. */
+    public ServiceObjects serviceObjects() {
+        return serviceObjects;
     }
 
     /** A RedisCluster or ExternalRedis. */

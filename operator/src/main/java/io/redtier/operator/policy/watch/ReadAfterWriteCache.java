@@ -50,9 +50,10 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
     /**
      * Applies the object server-side: sets what it says, takes away what an earlier one said and it does not.
      *
+     * @return the object as the API server has stored it
      * @throws KubernetesClientException as if the API server had refused it, if somebody else has an object of that name
      */
-    public void apply(T object) {
+    public T apply(T object) {
         if (get(object.getMetadata().getNamespace(), object.getMetadata().getName()) == null) {
             requireFree(object);
         }
@@ -61,6 +62,7 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
                 .forceConflicts()
                 .serverSideApply();
         written.put(key(object), applied);
+        return applied;
     }
 
     /** What people or a RedisCluster named like that have there must not be lost. */

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
+import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
 import java.util.HashMap;
@@ -55,7 +56,10 @@ final class Workloads {
 
     /** Its ready pods; empty if it does not exist or is of another kind. */
     Optional<ReadyPods.Count> readyPods(Workload workload) {
-        HasMetadata found = find(workload);
+        HasMetadata found = find(
+                RateLimitService.is(workload)
+                        ? new Workload(workload.namespace(), "Deployment", RateLimitService.NAME)
+                        : workload);
         if (found instanceof Deployment deployment) {
             return count(
                     deployment.getStatus(),

@@ -1,0 +1,88 @@
+package io.redtier.operator.policy.ratelimitservice;
+
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
+import io.redtier.crds.policy.GatewayPods;
+import io.redtier.crds.policy.GatewaySpec;
+import io.redtier.crds.rediscluster.ServiceMesh;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.runtime.document.Network;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a rate limit service, merged from {@code spec.gateway} of the policies in effect.
+ *
+ * @param callers the gateways of all policies
+ * @param resources null for the defaults
+ * @param complete false while the {@code spec.gateway} of a policy is invalid
+ */
+record ServiceSettings(
+        List<NetworkPolicyPeer> callers,
+        int replicas,
+        ResourceRequirements resources,
+        ServiceMesh mesh,
+        boolean complete) {
+
+    private static final int DEFAULT_REPLICAS = 2;
+    private static final int ALL_BITS = 0xFF00;
+
+    static ServiceSettings of(List<Policy> policies) {
+        List<GatewaySpec> specs = policies.stream()
+                .sorted(Policy.BY_AGE)
+                .flatMap(policy -> policy.attachment().spec().stream())
+                .toList();
+        return new ServiceSettings(
+                specs.stream().flatMap(ServiceSettings::callers).distinct().toList(),
+                given(specs, GatewaySpec::getReplicas).max(Integer::compare).orElse(DEFAULT_REPLICAS),
+                given(specs, GatewaySpec::getResources).findFirst().orElse(null),
+                given(specs, GatewaySpec::getServiceMesh).findFirst().orElse(ServiceMesh.Excluded),
+                specs.size() == policies.size());
+    }
+
+    private static <T> Stream<T> given(List<GatewaySpec> specs, Function<GatewaySpec, T> field) {
+        return specs.stream().map(field).filter(Objects::nonNull);
+    }
+
+    private static Stream<NetworkPolicyPeer> callers(GatewaySpec spec) {
+        return Stream.concat(
+                Stream.ofNullable(spec.getPods()).flatMap(List::stream).map(ServiceSettings::pods),
+                Stream.ofNullable(spec.getNetworks()).flatMap(List::stream).map(ServiceSettings::network));
+    }
+
+    private static NetworkPolicyPeer pods(GatewayPods pods) {
+        return new NetworkPolicyPeerBuilder()
+                .withNewNamespaceSelector()
+                .addToMatchLabels("kubernetes.io/metadata.name", pods.getNamespace())
+                .endNamespaceSelector()
+                .withPodSelector(pods.getSelector())
+                .build();
+    }
+
+    private static NetworkPolicyPeer network(String block) {
+        return new NetworkPolicyPeerBuilder()
+                .withNewIpBlock()
+                .withCidr(withoutHostBits(Network.parse(block)))
+                .endIpBlock()
+                .build();
+    }
+
+    /** Kubernetes rejects a block such as 10.0.0.1/8 if strict CIDR validation is on. */
+    private static String withoutHostBits(Network network) {
+        byte[] address = network.address().getAddress();
+        for (int i = 0; i < address.length; i++) {
+            int bits = Math.max(0, Math.min(Byte.SIZE, network.prefix() - i * Byte.SIZE));
+            address[i] = (byte) (address[i] & (ALL_BITS >> bits));
+        }
+        try {
+            return InetAddress.getByAddress(address).getHostAddress() + "/" + network.prefix();
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("the address has the length of a valid address", e);
+        }
+    }
+}

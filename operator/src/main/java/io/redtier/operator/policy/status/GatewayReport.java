@@ -1,0 +1,170 @@
+package io.redtier.operator.policy.status;
+
+import io.redtier.crds.policy.GatewayStatus;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.crds.policy.RouteStatus;
+import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.model.ServiceHealth;
+import io.redtier.operator.policy.routes.RateLimitService;
+import io.redtier.operator.policy.routes.RouteRef;
+import io.redtier.operator.policy.routes.RouteTables;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.status.Conditions;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.StatusCondition.Truth;
+import io.redtier.runtime.document.GatewayCalls;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.RouteEntry;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The part of a policy's status that describes the rate limit service and the gateways that call it.
+ *
+ * @param result the publication for the rate limit service, which contains the policy
+ */
+public record GatewayReport(Policy policy, PublishResult result, ServiceHealth health) {
+
+    public static final String SERVICE_READY = "ServiceReady";
+    static final String CONNECTED = "GatewayConnected";
+
+    /** The reason while the first pod starts, which needs no warning. */
+    public static final String NO_READY_PODS = "NoReadyPods";
+
+    private static final int LISTED = 16;
+    private static final int ERROR_LENGTH = 300;
+
+    /** Returns the report; empty if the policy is not in effect in a rate limit service. */
+    static Optional<GatewayReport> of(Policy policy, Collection<PublishResult> inEffect, ServiceHealth health) {
+        return inEffect.stream()
+                .filter(result -> RateLimitService.is(result.workload()))
+                .findFirst()
+                .map(result -> new GatewayReport(policy, result, health));
+    }
+
+    GatewayStatus status() {
+        GatewayStatus status = new GatewayStatus();
+        status.setHost(RateLimitService.host(policy.id().namespace()));
+        status.setHttpPort(RateLimitService.HTTP_PORT);
+        status.setGrpcPort(RateLimitService.GRPC_PORT);
+        List<RouteEntry> entries =
+                RouteTables.of(policy.id().source(), result.document().orElseThrow());
+        List<RouteStatus> routes = policy.attachment().routes().stream()
+                .flatMap(ref -> route(ref, entries).stream())
+                .toList();
+        status.setRoutes(routes.isEmpty() ? null : routes);
+        return status;
+    }
+
+    private static Optional<RouteStatus> route(RouteRef ref, List<RouteEntry> all) {
+        List<RouteEntry> entries =
+                all.stream().filter(entry -> entry.name().equals(ref.text())).toList();
+        if (entries.isEmpty()) {
+            return Optional.empty();
+        }
+        RouteStatus status = new RouteStatus();
+        status.setKind(ref.kind().name());
+        status.setName(ref.name());
+        status.setHosts(listed(entries, RouteEntry::hosts));
+        status.setPaths(listed(
+                entries,
+                entry -> entry.matches().stream().map(RouteEntry.Match::path).toList()));
+        return Optional.of(status);
+    }
+
+    /** Returns null if an entry has no values, because that entry matches every value. */
+    private static List<String> listed(List<RouteEntry> entries, Function<RouteEntry, List<String>> values) {
+        return entries.stream().map(values).anyMatch(List::isEmpty)
+                ? null
+                : entries.stream()
+                        .flatMap(entry -> values.apply(entry).stream())
+                        .distinct()
+                        .limit(LISTED)
+                        .toList();
+    }
+
+    /** Returns the condition {@code Enforced}, which cannot be true or unknown while the service has no ready pod. */
+    StatusCondition enforced(StatusCondition otherwise) {
+        boolean followsReports =
+                otherwise.truth() != Truth.FALSE || PolicyStatuses.NOT_YET_LOADED.equals(otherwise.reason());
+        return health.readyPods() == 0 && followsReports
+                ? StatusCondition.isFalse(
+                        PolicyStatuses.ENFORCED,
+                        "ServiceNotReady",
+                        serviceReady().message())
+                : otherwise;
+    }
+
+    List<StatusCondition> conditions(PolicyStatus before) {
+        return List.of(serviceReady(), connected(before));
+    }
+
+    private StatusCondition serviceReady() {
+        if (health.objectRejection().isPresent()) {
+            return StatusCondition.isFalse(
+                    SERVICE_READY,
+                    "ObjectRejected",
+                    "the API server rejects an object of the rate limit service: "
+                            + health.objectRejection().get());
+        }
+        if (health.podRejection().isPresent()) {
+            return StatusCondition.isFalse(
+                    SERVICE_READY,
+                    "PodRejected",
+                    "the API server rejects pods of the rate limit service: "
+                            + health.podRejection().get());
+        }
+        return health.readyPods() > 0
+                ? StatusCondition.isTrue(SERVICE_READY, "PodsReady", "the rate limit service has ready pods")
+                : StatusCondition.isFalse(
+                        SERVICE_READY,
+                        NO_READY_PODS,
+                        "the rate limit service has no ready pod; if this lasts, run kubectl describe pods -n "
+                                + policy.id().namespace() + " -l redtier.io/component=" + RateLimitService.COMPONENT);
+    }
+
+    /** Instances count calls since they started, so the condition stays true once it was. */
+    private StatusCondition connected(PolicyStatus before) {
+        List<GatewayCalls> calls = result.instances().reports().stream()
+                .map(InstanceReport::gateway)
+                .filter(Objects::nonNull)
+                .toList();
+        Optional<String> error = calls.stream()
+                .flatMap(instance -> Stream.ofNullable(instance.lastError()))
+                .min(String::compareTo)
+                .map(text ->
+                        text.substring(0, Math.min(text.length(), ERROR_LENGTH)).replaceAll("\\p{Cntrl}", " "));
+        boolean wasConnected = Conditions.find(before == null ? null : before.getConditions(), CONNECTED)
+                .filter(condition -> "True".equals(condition.getStatus()))
+                .isPresent();
+        if (wasConnected
+                || calls.stream().anyMatch(instance -> instance.policies()
+                        .contains(policy.id().source()))) {
+            return StatusCondition.isTrue(
+                    CONNECTED,
+                    "Called",
+                    "a gateway has called the rate limit service for this policy's routes"
+                            + error.map(text -> "; warning: a recent call was invalid: " + text)
+                                    .orElse(""));
+        }
+        if (error.isPresent()) {
+            return StatusCondition.isFalse(
+                    CONNECTED,
+                    "InvalidCalls",
+                    "a gateway sends invalid calls to the rate limit service: " + error.get());
+        }
+        return StatusCondition.isFalse(
+                CONNECTED,
+                "NoCallsYet",
+                "no gateway has called yet for this policy's routes"
+                        + (calls.stream().anyMatch(instance -> instance.unmatched() > 0)
+                                ? ", only for other hosts or paths"
+                                : "")
+                        + "; apply the output of kubectl redtier gateway "
+                        + policy.id().name() + " --for GATEWAY");
+    }
+}

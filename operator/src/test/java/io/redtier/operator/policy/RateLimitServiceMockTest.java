@@ -1,0 +1,217 @@
+package io.redtier.operator.policy;
+
+import static io.redtier.operator.policy.RouteObjects.ingressRef;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.redtier.crds.policy.GatewayStatus;
+import io.redtier.crds.policy.RouteStatus;
+import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.policy.watch.ServiceObjects;
+import io.redtier.runtime.document.GatewayCalls;
+import io.redtier.runtime.document.InstanceReport.LimitCounts;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.RouteEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Policies that target routes. No pod runs here, so the tests write the Deployment's status and the instance reports. */
+@ExtendWith(PolicyWorldExtension.class)
+class RateLimitServiceMockTest {
+
+    private static final String PROXY = "10.0.0.0/24";
+
+    private final PolicyWorld world;
+
+    RateLimitServiceMockTest(PolicyWorld world) {
+        this.world = world;
+    }
+
+    @AfterEach
+    void theControllersDoOnlyWhatTheChartGrants() {
+        world.deny(null);
+        world.assertRightsSuffice();
+    }
+
+    private RouteObjects namespace(String name) {
+        world.objects().shop(name);
+        return new RouteObjects(world, name);
+    }
+
+    @Test
+    void policiesShareOneServiceThatGoesWithTheLastOfThem() {
+        RouteObjects shop = namespace("edge-shared");
+        shop.ingress("a", "a.example");
+        shop.ingress("b", "b.example");
+        shop.policy("first", ingressRef("a") + ", {kind: Deployment, name: catalog}", PROXY);
+        shop.policy("second", ingressRef("b"), PROXY);
+
+        PolicyDocument document = shop.document(
+                published -> assertThat(published.limits()).containsOnlyKeys("first/per-ip", "second/per-ip"));
+        assertThat(document.gateway().policy("edge-shared/first").targetsWorkloads())
+                .isTrue();
+        assertThat(document.gateway().policy("edge-shared/second").targetsWorkloads())
+                .isFalse();
+        assertThat(world.published("edge-shared").limits().get("per-ip"))
+                .as("the Deployment counts under the same keys")
+                .isEqualTo(document.limits().get("first/per-ip"));
+        assertThat(UserSecret.read(world.client()
+                                .secrets()
+                                .inNamespace("edge-shared")
+                                .withName(UserSecret.name("redis", document.workload()))
+                                .get())
+                        .orElseThrow()
+                        .name())
+                .isEqualTo("redtier-app.edge-shared.ratelimitservice.gateway");
+        world.eventually(
+                "both gateways may call", () -> assertThat(callers(shop)).containsOnly("first", "second"));
+
+        shop.condition("second", "Accepted", "Accepted");
+        shop.object(Service.class).delete();
+        world.eventually(
+                "a deleted object comes back",
+                () -> assertThat(shop.object(Service.class).get()).isNotNull());
+
+        shop.policy("first").delete();
+        world.eventually("one gateway may call", () -> assertThat(callers(shop)).containsOnly("second"));
+        assertThat(world.writes("edge-shared/services"))
+                .as("an unchanged object is not written")
+                .hasSizeLessThan(6);
+
+        world.restartOperator(() -> shop.policy("second").delete());
+        world.eventually("the service is gone", () -> assertThat(ServiceObjects.KINDS)
+                .allSatisfy(kind -> assertThat(shop.object(kind).get()).isNull()));
+    }
+
+    private static List<String> callers(RouteObjects objects) {
+        NetworkPolicy policy = objects.object(NetworkPolicy.class).get();
+        assertThat(policy).isNotNull();
+        return policy.getSpec().getIngress().get(0).getFrom().stream()
+                .map(peer -> peer.getNamespaceSelector().getMatchLabels().get("kubernetes.io/metadata.name"))
+                .toList();
+    }
+
+    @Test
+    void theStatusFollowsThePodsAndTheGatewaysCalls() {
+        RouteObjects shop = namespace("edge-status");
+        shop.ingress("a", "a.example");
+        shop.policy("edge", ingressRef("a"), PROXY);
+        assertThat(shop.condition("edge", "Enforced", "ServiceNotReady")).contains("no ready pod");
+        assertThat(shop.condition("edge", "GatewayConnected", "NoCallsYet")).contains("kubectl redtier gateway edge");
+        GatewayStatus gateway = shop.status("edge").getGateway();
+        assertThat(gateway.getHost()).isEqualTo("redtier-ratelimit.edge-status.svc");
+        assertThat(gateway.getRoutes())
+                .extracting(RouteStatus::getName, RouteStatus::getHosts, RouteStatus::getPaths)
+                .containsExactly(tuple("a", List.of("a.example"), List.of("/api")));
+
+        shop.deploymentStatus("""
+                {"conditions": [{"type": "ReplicaFailure", "status": "True", "message": "exceeded quota: team"}]}""");
+        assertThat(shop.condition("edge", "ServiceReady", "PodRejected")).contains("exceeded quota: team");
+        world.event("edge-status", "edge", "PodRejected", "exceeded quota: team");
+
+        shop.deploymentStatus("{\"replicas\": 1, \"readyReplicas\": 1, \"conditions\": null}");
+        shop.ingress("a", "new.example");
+        PolicyDocument document =
+                shop.document(published -> assertThat(published.gateway().routes())
+                        .flatExtracting(RouteEntry::hosts)
+                        .containsExactly("new.example"));
+        shop.report(
+                document,
+                Map.of("edge/per-ip", new LimitCounts(10, 3, 0, Map.of("203.0.113.7", 3L))),
+                new GatewayCalls(13, 0, Set.of("edge-status/edge"), null));
+        shop.condition("edge", "Enforced", "Enforced");
+        shop.condition("edge", "GatewayConnected", "Called");
+        assertThat(shop.status("edge").getLimits()).singleElement().satisfies(limit -> {
+            assertThat(limit.getName()).isEqualTo("per-ip");
+            assertThat(limit.getTopKeys()).extracting("key").containsExactly("203.0.113.7");
+        });
+
+        shop.report(document, Map.of(), new GatewayCalls(1, 0, Set.of(), "X-Forwarded-Uri is missing"));
+        world.eventually("a restarted pod does not reset the condition", () -> assertThat(
+                        shop.condition("edge", "GatewayConnected", "Called"))
+                .contains("X-Forwarded-Uri is missing"));
+    }
+
+    @Test
+    void aMissingRouteOrAnInvalidChangeLeavesTheRestInEffect() {
+        RouteObjects shop = namespace("edge-partial");
+        shop.ingress("a", "a.example");
+        shop.policy("edge", ingressRef("b"), PROXY);
+        assertThat(shop.condition("edge", "Accepted", "TargetNotFound"))
+                .contains("Ingress b does not exist in namespace edge-partial", "another namespace");
+        assertThat(shop.object(Deployment.class).get()).isNull();
+
+        shop.policy("edge", ingressRef("a") + ", " + ingressRef("b"), PROXY);
+        shop.document(published -> assertThat(names(published)).containsExactly("Ingress/a"));
+        world.eventually("the status says so", () -> assertThat(shop.condition("edge", "Enforced", "NotAccepted"))
+                .contains("only for the routes in status.gateway.routes"));
+
+        shop.ingress("b", "b.example");
+        shop.condition("edge", "Accepted", "Accepted");
+        PolicyDocument valid =
+                shop.document(published -> assertThat(names(published)).containsExactly("Ingress/a", "Ingress/b"));
+
+        shop.policy("edge", ingressRef("a") + ", " + ingressRef("b"), "10.0.0.0/40");
+        assertThat(shop.condition("edge", "Accepted", "Invalid")).contains("spec.gateway.trustedProxies");
+        shop.document(published -> assertThat(published).isEqualTo(valid));
+        assertThat(callers(shop)).containsExactly("edge");
+    }
+
+    @Test
+    void followsTheCrdAndKeepsRoutesThatItMayNoLongerRead() {
+        RouteObjects shop = namespace("edge-crds");
+        shop.policy("edge", "{group: gateway.networking.k8s.io, kind: HTTPRoute, name: a}", PROXY);
+        assertThat(shop.condition("edge", "Accepted", "TargetNotFound")).contains("is not installed");
+
+        shop.apply(RouteObjects.HTTP_ROUTE_CRD);
+        awaitMessage(shop, "HTTPRoute a does not exist");
+        shop.httpRoute("a", "a.example");
+        shop.condition("edge", "Accepted", "Accepted");
+
+        world.deny("/httproutes");
+        awaitMessage(shop, "may not list httproutes.gateway.networking.k8s.io");
+        shop.document(published -> assertThat(names(published)).containsExactly("HTTPRoute/a"));
+        world.deny(null);
+        shop.condition("edge", "Accepted", "Accepted");
+
+        world.client().resource(RouteObjects.HTTP_ROUTE_CRD).delete();
+        awaitMessage(shop, "is not installed");
+        shop.document(published -> assertThat(names(published)).isEmpty());
+        assertThat(shop.object(Deployment.class).get())
+                .as("a gateway that still calls the service gets an answer")
+                .isNotNull();
+        shop.policy("edge").delete();
+    }
+
+    @Test
+    void doesNotTakeOverAnObjectOfTheSameName() {
+        RouteObjects shop = namespace("edge-taken");
+        world.objects().deployment("edge-taken", "redtier-ratelimit");
+        shop.ingress("a", "a.example");
+        shop.policy("edge", ingressRef("a"), PROXY);
+        assertThat(shop.condition("edge", "ServiceReady", "ObjectRejected"))
+                .contains("Deployment redtier-ratelimit is not managed by Redtier");
+
+        shop.policy("edge").delete();
+        world.eventually(
+                "the operator's objects are gone",
+                () -> assertThat(shop.object(NetworkPolicy.class).get()).isNull());
+        assertThat(shop.object(Deployment.class).get()).isNotNull();
+    }
+
+    private void awaitMessage(RouteObjects shop, String part) {
+        world.eventually(part, () -> assertThat(shop.condition("edge", "Accepted", "TargetNotFound"))
+                .contains(part));
+    }
+
+    private static List<String> names(PolicyDocument document) {
+        return document.gateway().routes().stream().map(RouteEntry::name).toList();
+    }
+}

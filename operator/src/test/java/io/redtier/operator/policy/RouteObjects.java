@@ -1,0 +1,153 @@
+package io.redtier.operator.policy;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.policy.routes.RateLimitService;
+import io.redtier.runtime.document.GatewayCalls;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.InstanceReport.LimitCounts;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.assertj.core.api.Assertions;
+import redis.clients.jedis.Jedis;
+
+/** Routes, their policies and the rate limit service of one namespace. */
+record RouteObjects(PolicyWorld world, String namespace) {
+
+    /** Stands in for the CRD of Gateway API: the same names and version, without a schema. */
+    static final String HTTP_ROUTE_CRD = """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata:
+              name: httproutes.gateway.networking.k8s.io
+              annotations: {api-approved.kubernetes.io: "unapproved, for tests only"}
+            spec:
+              group: gateway.networking.k8s.io
+              scope: Namespaced
+              names: {kind: HTTPRoute, plural: httproutes}
+              versions:
+              - name: v1
+                served: true
+                storage: true
+                schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+            """;
+
+    static String ingressRef(String name) {
+        return "{group: networking.k8s.io, kind: Ingress, name: " + name + "}";
+    }
+
+    void ingress(String name, String host) {
+        apply("""
+                apiVersion: networking.k8s.io/v1
+                kind: Ingress
+                metadata: {namespace: %s, name: %s}
+                spec:
+                  rules:
+                  - host: %s
+                    http: {paths: [{path: /api, pathType: Prefix, backend: {service: {name: app, port: {number: 80}}}}]}
+                """.formatted(namespace, name, host));
+    }
+
+    void httpRoute(String name, String host) {
+        apply("""
+                apiVersion: gateway.networking.k8s.io/v1
+                kind: HTTPRoute
+                metadata: {namespace: %s, name: %s}
+                spec: {parentRefs: [{name: edge}], hostnames: [%s]}
+                """.formatted(namespace, name, host));
+    }
+
+    /** Applies a policy with the limit {@code per-ip}. */
+    void policy(String name, String targets, String trustedProxy) {
+        apply("""
+                apiVersion: redtier.io/v1alpha1
+                kind: RateLimitPolicy
+                metadata: {namespace: %s, name: %s}
+                spec:
+                  clusterRef: {name: redis}
+                  targetRefs: [%s]
+                  gateway: {pods: [{namespace: %s}], trustedProxies: [%s]}
+                  limits:
+                    per-ip: {algorithm: FixedWindow, rate: {limit: 10, window: 1m}, key: [{from: ClientIp}]}
+                """.formatted(namespace, name, targets, name, trustedProxy));
+    }
+
+    void apply(String yaml) {
+        world.client().resource(yaml).fieldManager("kubectl").forceConflicts().serverSideApply();
+    }
+
+    Resource<RateLimitPolicy> policy(String name) {
+        return world.client()
+                .resources(RateLimitPolicy.class)
+                .inNamespace(namespace)
+                .withName(name);
+    }
+
+    PolicyStatus status(String policy) {
+        return policy(policy).get().getStatus();
+    }
+
+    String condition(String policy, String type, String reason) {
+        return world.condition(RateLimitPolicy.class, namespace, policy, type, reason);
+    }
+
+    /** Returns an object of the rate limit service. */
+    <T extends HasMetadata> Resource<T> object(Class<T> kind) {
+        return world.client().resources(kind).inNamespace(namespace).withName(RateLimitService.NAME);
+    }
+
+    /** Sets the status as the Deployment controller would, which does not run here. */
+    void deploymentStatus(String json) {
+        object(Deployment.class)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": " + json + "}");
+    }
+
+    /** Waits until the service's document in Redis passes the check, and returns the document. */
+    PolicyDocument document(Consumer<PolicyDocument> check) {
+        world.eventually("the document of the rate limit service", () -> {
+            Assertions.assertThat(document()).isNotNull();
+            check.accept(document());
+        });
+        return document();
+    }
+
+    private PolicyDocument document() {
+        try (Jedis redis = world.redis().connect()) {
+            String json = redis.get(KeySchema.policyKey(RateLimitService.workload(namespace)));
+            return json == null ? null : PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Writes the report of the service's only instance. */
+    void report(PolicyDocument document, Map<String, LimitCounts> limits, GatewayCalls calls) {
+        InstanceReport report = new InstanceReport(
+                "one",
+                document.generation(),
+                document.revision(),
+                null,
+                Map.of(),
+                limits,
+                Set.of(),
+                List.of(),
+                Map.of());
+        try (Jedis redis = world.redis().connect()) {
+            redis.hset(
+                    KeySchema.reportsKey(document.workload()),
+                    "one",
+                    report.write().replaceFirst("}$", ",\"gateway\":" + Serialization.asJson(calls) + "}"));
+        }
+    }
+}
