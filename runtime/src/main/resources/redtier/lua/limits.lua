@@ -1,9 +1,11 @@
 -- Decides several rate limits together: all of them count the request, or none does. Or gives back what was counted.
 -- Or decides about several requests, each with one limit, that came at the same time.
 -- KEYS one per limit; its name tells algorithm, window and what is counted, so a change of these starts anew
--- ARGV[1] "1" count the request if all limits allow it, "0" only tell, "-1" give back, "n" each limit is for itself
+-- ARGV[1] "1" count the request if all limits allow it, "0" only tell, "-1" give back, "n" each limit is for itself,
+--      "+" count even above the limit (a cost that a response reported), "?" as "0", but remaining may be negative
 -- ARGV[i + 1] limit i: a letter for the algorithm, "e" it rejects or "s" it only watches, then big-endian doubles:
---      limit, capacity, window in ticks, microseconds per tick, cost, and to give back: where it was counted
+--      limit, capacity, window in ticks, microseconds per tick, cost, and to give back: where it was counted.
+--      D, P and limits with plans always have that sixth number, and more after it (see below)
 -- ARGV[#KEYS + 2] for "n": how many such requests there are of each limit, big-endian doubles
 -- Reply big-endian doubles, seven per limit: whether all allow it 0|1, whether this one does 0|1, remaining, in
 --      microseconds: until reset, until retry, to wait, and where it was counted; after giving back as if only asked.
@@ -24,13 +26,18 @@
 --    "continuous-state leaky bucket" decide the same). One cost is `window` units, each tick drains `limit` units: no
 --    division is rounded, and the level does not depend on the limit. Stored: level, tick, tick until which the key lives
 -- Q  leaky bucket as a queue: as B, and a request waits until what came before it has drained.
+--    B and Q of a limit with plans have one more number, which is ignored. Their key's ttl follows a slower plan.
+-- D  calendar window: as F, but it ends with the current day or month. The further numbers are the starts of consecutive
+--    periods in ms, of which the server's clock selects one. Stored: count, end
+-- P  permits: a sorted set of IDs, scored by expiry in ms; the window is the lease. The sixth number is the ID of the new
+--    permit, or 0 to take none. The further numbers are permits to release first. permits.lua renews and releases.
 --
 -- Given back is what was counted and nothing else, so that what did take place stays counted: F while that window runs,
 -- C while its window tells something, L that very entry, which takes a step for each that came later.
 local call, floor, ceil, max, read, write = redis.call, math.floor, math.ceil, math.max, struct.unpack, struct.pack
 local mode, limits, allowed = ARGV[1], #KEYS, 1
 local apart = mode == 'n'
-local counts = mode ~= '0'
+local counts = mode ~= '0' and mode ~= '?'
 -- What a key holds must not fail the requests for other keys.
 local ask = apart and redis.pcall or call
 local time = call('TIME')
@@ -71,9 +78,9 @@ for step = 1, 2 * limits do
     elseif mode == '-1' then
       counted = read('>d', ARGV[i + 1], 43)
     end
-    local state = ask(kind == 'L' and 'LLEN' or 'GET', key)
+    local state = ask(kind == 'L' and 'LLEN' or kind == 'P' and 'ZCARD' or 'GET', key)
     if apart then
-      local size = kind == 'F' and 16 or 24
+      local size = (kind == 'F' or kind == 'D') and 16 or 24
       alien = type(state) == 'table' or type(state) == 'string' and #state ~= size
       if alien then
         state = kind == 'L' and 0
@@ -141,6 +148,44 @@ for step = 1, 2 * limits do
         lives = first + window
       end
       free = limit - used - ceil(before * first / window)
+    elseif kind == 'D' then
+      local following
+      for at = 51, #argument - 23, 8 do
+        local start, finish, later = read('>ddd', argument, at)
+        if start <= now and now < finish then
+          stamp, following = finish, later
+          break
+        end
+      end
+      if state then
+        local count, last = read('>dd', state)
+        if last > now and count > 0 then
+          used, lives = count, last - now
+          if stamp == 0 or last == following then
+            -- The clock stepped back into the previous period, or the caller's periods do not include this time.
+            stamp = last
+          elseif last ~= stamp then
+            -- The time zone changed. The count is kept.
+            changed = counts
+          end
+          if counted == last then
+            used, changed = max(0, used - cost), true
+          end
+        end
+      end
+      if stamp == 0 then
+        -- The caller's clock is days off. It learns the server's time from the reply, and its next call sets the end.
+        stamp = now + 60000
+      end
+      free = limit - used
+      kind, argument = 'F', nil
+    elseif kind == 'P' then
+      for at = 51, #argument, 8 do
+        call('ZREM', key, string.format('%.0f', (read('>d', argument, at))))
+      end
+      stamp = read('>d', argument, 43)
+      used = call('ZCOUNT', key, now + 1, '+inf')
+      free = limit - used
     else
       -- Entries before index `first` have expired; `stamp` is the sum of all, `before` the life left to the newest.
       length = state
@@ -223,6 +268,9 @@ for step = 1, 2 * limits do
       end
       if kind == 'B' or kind == 'Q' then
         retry = stamp - now + ceil((used + (take + cost - capacity) * window) / limit)
+        if #argument > 50 and used > lives * limit then
+          changed = counts
+        end
       elseif kind == 'F' then
         retry = stamp - now
       elseif kind == 'C' then
@@ -234,6 +282,8 @@ for step = 1, 2 * limits do
         else
           retry = first + max(0, window - floor((limit - cost) * window / max(1, used + take)))
         end
+      elseif kind == 'P' then
+        retry = 1000
       else
         local needed = stamp + take + cost - limit
         local index = search(first, function(_, sum) return sum >= needed end)
@@ -255,6 +305,10 @@ for step = 1, 2 * limits do
     local change, reset = 0, 0
     if (mode == '1' and allowed == 1 or apart) and not alien then
       change = fit * cost
+    elseif mode == '+' then
+      -- A debt is at most 1000 times the limit.
+      cost = max(0, math.min(cost, free + 1000 * limit))
+      change = cost
     end
     if kind == 'B' or kind == 'Q' then
       used = used + change * window
@@ -265,7 +319,7 @@ for step = 1, 2 * limits do
       used = used + change
       if kind == 'C' then
         reset = used > 0 and first + window or before > 0 and first or 0
-      elseif used > 0 then
+      elseif used > 0 and kind ~= 'P' then
         reset = kind == 'F' and stamp - now or change > 0 and window or before
       end
     end
@@ -279,6 +333,14 @@ for step = 1, 2 * limits do
           call('RPUSH', key, write('>ddd', now, stamp + sum, cost))
         end
         call('PEXPIRE', key, ttl)
+      elseif kind == 'P' then
+        if stamp > 0 then
+          call('ZREMRANGEBYSCORE', key, '-inf', now)
+          call('ZADD', key, now + window, string.format('%.0f', stamp))
+          if call('PTTL', key) < window then
+            call('PEXPIRE', key, window)
+          end
+        end
       else
         local kept, state = lives >= reset
         if kind == 'F' then
@@ -302,8 +364,8 @@ for step = 1, 2 * limits do
       end
     end
     local reply =
-      write('>ddddddd', allowed, alien and -1 or fit, max(0, free - change), reset * tick, retry * tick, delay * tick,
-        kind == 'L' and now or stamp)
+      write('>ddddddd', allowed, alien and -1 or fit, mode == '?' and free or max(0, free - change), reset * tick,
+        retry * tick, delay * tick, kind == 'L' and now or stamp)
     if not replies then
       return reply
     end

@@ -1,5 +1,8 @@
 package io.redtier.runtime;
 
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -19,4 +22,35 @@ public interface AsyncRateLimiter {
 
     /** As {@link RateLimiter#refund}. */
     CompletionStage<Boolean> refund(Decision decision);
+
+    /** As {@link RateLimiter#withPermits}. */
+    default AsyncRateLimiter withPermits() {
+        return this;
+    }
+
+    /** As {@link RateLimiter#forPlan}. */
+    default AsyncRateLimiter forPlan(String plan) {
+        return this;
+    }
+
+    /** As {@link RateLimiter#release}. */
+    default CompletionStage<Void> release(Decision decision) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** As {@link RateLimiter#charge}; what that throws is in the stage. */
+    default CompletionStage<Boolean> charge(Decision decision, long cost) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this rate limiter does not charge costs"));
+    }
+
+    /** As {@link RateLimiter#track}. */
+    default Optional<AdmittedRequest> track(Decision decision) {
+        return Optional.empty();
+    }
+
+    /** As {@link RateLimiter#costHeaders}. */
+    default Set<String> costHeaders() {
+        return Set.of();
+    }
 }

@@ -29,7 +29,7 @@ public record Decision(boolean allowed, boolean degraded, List<Limit> limits) {
      * One limit's answer.
      *
      * @param name       the limit's name in the document
-     * @param policy     its entry in the document
+     * @param policy     its entry in the document, with the rate of the request's plan or override
      * @param subject    who is counted
      * @param cost       what the request costs
      * @param within     whether the request is within this limit
@@ -57,6 +57,11 @@ public record Decision(boolean allowed, boolean degraded, List<Limit> limits) {
         /** Whether the limit only watches. */
         public boolean isShadow() {
             return policy.mode() == LimitEntry.Mode.Shadow;
+        }
+
+        /** Returns whether the request was granted a permit of a concurrency limit, which has to be released. */
+        public boolean holdsPermit() {
+            return counted && policy.algorithm() == LimitEntry.Algorithm.Concurrency;
         }
 
         /** The same answer after a refund. */

@@ -31,8 +31,8 @@ public record LimitExplanation(Decision.Limit now, String redisKey, Integer slot
                     .append(")");
         }
         text.append("; policy ").append(policy.policy()).append(", ").append(policy.algorithm());
-        text.append(' ').append(policy.rate().limit()).append(" per ");
-        text.append(Durations.format(policy.rate().window())).append(now.isShadow() ? ", Shadow" : "");
+        text.append(' ').append(policy.rate().limit()).append(' ');
+        text.append(policy.periodText()).append(now.isShadow() ? ", Shadow" : "");
         return text.append(", on ").append(policy.cluster()).toString();
     }
 

@@ -2,6 +2,7 @@ package io.redtier.runtime;
 
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.QuotaCalendar;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -57,7 +58,9 @@ public final class RateLimitHeaders {
                 .ifPresent(limit -> {
                     headers.put("X-RateLimit-Limit", Long.toString(capacity(limit)));
                     headers.put("X-RateLimit-Remaining", Long.toString(limit.remaining()));
-                    headers.put("X-RateLimit-Reset", Long.toString(seconds(limit.resetAfter())));
+                    if (!isConcurrency(limit)) {
+                        headers.put("X-RateLimit-Reset", Long.toString(seconds(limit.resetAfter())));
+                    }
                 });
         if (!decision.allowed() && !isForGood(decision)) {
             Duration retryAfter = binding.map(Decision.Limit::retryAfter).orElse(Duration.ZERO);
@@ -74,15 +77,33 @@ public final class RateLimitHeaders {
     }
 
     private static void policy(StringBuilder list, Decision.Limit limit) {
-        item(list, limit)
-                .append(";q=")
-                .append(capacity(limit))
-                .append(";w=")
-                .append(Math.max(1, seconds(limit.policy().rate().window())));
+        item(list, limit).append(";q=").append(capacity(limit));
+        if (isConcurrency(limit)) {
+            list.append(";qu=\"concurrent-requests\"");
+        } else {
+            list.append(";w=").append(Math.max(1, seconds(window(limit))));
+        }
+    }
+
+    /** The length of a day or month varies. The place of a calendar quota is the end of its current period. */
+    private static Duration window(Decision.Limit limit) {
+        QuotaCalendar calendar = limit.policy().calendar();
+        return calendar == null
+                ? limit.policy().rate().window()
+                : Duration.ofMillis(calendar.start(limit.place() - 1, 1) - calendar.start(limit.place() - 1, 0));
+    }
+
+    /** Permits come back when requests end, so a concurrency limit has no window and no reset time. */
+    private static boolean isConcurrency(Decision.Limit limit) {
+        return limit.policy().algorithm() == LimitEntry.Algorithm.Concurrency;
     }
 
     private static void state(StringBuilder list, Decision.Limit limit, boolean bothDrafts) {
         long remaining = limit.remaining();
+        if (isConcurrency(limit)) {
+            item(list, limit).append(";r=").append(remaining).append(bothDrafts ? ";a=" + remaining : "");
+            return;
+        }
         long window = seconds(limit.resetAfter());
         item(list, limit).append(";r=").append(remaining).append(";t=").append(window);
         if (bothDrafts) {

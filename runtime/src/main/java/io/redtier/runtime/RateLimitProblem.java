@@ -1,6 +1,5 @@
 package io.redtier.runtime;
 
-import io.redtier.runtime.document.Durations;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 
@@ -41,8 +40,7 @@ public record RateLimitProblem(
                         "rate-limited",
                         "Too many requests",
                         decision.status(),
-                        "limit '" + GatewayEntry.plainLimit(limit.name()) + "' allows "
-                                + quota(limit.policy().rate()) + next,
+                        "limit '" + GatewayEntry.plainLimit(limit.name()) + "' allows " + quota(limit.policy()) + next,
                         GatewayEntry.plainLimit(limit.name()),
                         wait))
                 .orElseGet(() -> new RateLimitProblem(
@@ -54,8 +52,11 @@ public record RateLimitProblem(
                         wait));
     }
 
-    private static String quota(LimitEntry.Rate rate) {
-        return rate.limit() + " requests per " + Durations.format(rate.window())
+    private static String quota(LimitEntry limit) {
+        LimitEntry.Rate rate = limit.rate();
+        return rate.limit()
+                + (limit.responseCost() == null ? " requests " : " units of cost ")
+                + limit.periodText()
                 + (rate.burst() == null ? "" : ", with bursts of " + rate.burst())
                 + (rate.queueSize() == null ? "" : ", with a queue of " + rate.queueSize());
     }

@@ -1,6 +1,8 @@
 package io.redtier.runtime;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides about requests by the limits of the policy document, looked up at each call. Thread-safe. One decision is one
@@ -78,4 +80,47 @@ public interface RateLimiter {
      * @throws IllegalArgumentException if subject is empty
      */
     LimitExplanation explain(String limit, String subject);
+
+    /**
+     * Returns a view of this limiter that also applies concurrency limits. The caller must pass each allowed decision of
+     * the view to {@link #release} or {@link #track}, because its permits are renewed until then. Without this view,
+     * checks of requests skip concurrency limits, and a check by name only tells whether a permit is free.
+     */
+    default RateLimiter withPermits() {
+        return this;
+    }
+
+    /**
+     * Returns a view of this limiter whose checks by name use the rate of a plan, unless the subject has an override. A
+     * limit without such a plan uses its default rate.
+     */
+    default RateLimiter forPlan(String plan) {
+        return this;
+    }
+
+    /** Releases the permits of a decision, and waits for Redis. Releasing them again has no effect. */
+    default void release(Decision decision) {}
+
+    /**
+     * Charges what an allowed request has cost in total to its limits that have {@code responseCost}. The check has
+     * already counted the limit's {@code cost}, which is the minimum. The charge can exceed the limit; the subject then
+     * has to wait. Call this method once per decision.
+     *
+     * @param cost 0 or more; a cost above 1,000,000,000 counts as 1,000,000,000
+     * @return false if Redis was unavailable, so that the cost may not have been charged
+     * @throws IllegalArgumentException if the cost is negative
+     */
+    default boolean charge(Decision decision, long cost) {
+        throw new UnsupportedOperationException("this rate limiter does not charge costs");
+    }
+
+    /** Starts to follow an HTTP request. The result is empty if the decision needs neither a release nor a cost. */
+    default Optional<AdmittedRequest> track(Decision decision) {
+        return Optional.empty();
+    }
+
+    /** Returns the response headers and trailers that report costs, in lower case. Clients must not receive them. */
+    default Set<String> costHeaders() {
+        return Set.of();
+    }
 }

@@ -182,6 +182,11 @@ public final class Redtier implements AutoCloseable {
         return handles.asyncLimiter();
     }
 
+    /** Returns a limit with the algorithm {@code Concurrency} as a semaphore. The limit is looked up at each call. */
+    public DistributedSemaphore semaphore(String limit) {
+        return handles.semaphore(limit);
+    }
+
     /**
      * Sorted sets, bitmaps and other data structures under the key prefix of the document's only CachePolicy, looked up
      * at each call: {@link UnknownPolicyException} while there is none, {@link IllegalStateException} if there are

@@ -53,6 +53,10 @@ class ArchitectureTest {
     static final ArchRule LIMITS_NEVER_LOOK_AT_THE_CLIENTS_CLOCK = noClasses()
             .that()
             .resideInAPackage("..runtime.limit..")
+            // It only chooses which periods the clock of Redis selects from: see
+            // CalendarScriptIT.theClockOfRedisDecides.
+            .and()
+            .doNotHaveSimpleName("CalendarPeriods")
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()

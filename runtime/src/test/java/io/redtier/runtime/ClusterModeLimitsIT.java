@@ -8,6 +8,7 @@ import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.testing.Crowd;
+import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
 import io.redtier.runtime.testing.RedisServers;
 import java.time.Duration;
@@ -194,6 +195,39 @@ class ClusterModeLimitsIT extends OnRedisCluster {
                         .as("what is left to user " + i)
                         .isEqualTo(i < 6 ? 39 : 40);
             }
+        }
+    }
+
+    @Test
+    void permitsQuotasAndCostsWorkAcrossSlots() {
+        try (Redtier redtier = redtier(Documents.limits("""
+                {'a-jobs': {'algorithm': 'Concurrency', 'rate': {'limit': 2}, 'lease': '1h'},
+                 'b-quota': {'algorithm': 'CalendarWindow', 'rate': {'limit': 10}, 'calendar': {'period': 'Month'},
+                             'key': [{'from': 'ClientIp'}], 'responseCost': {'header': 'X-Cost'}}}"""))) {
+            RateLimiter limiter = redtier.limiter().withPermits();
+            assertThat(limiter.explain("a-jobs", "bob").slot())
+                    .isNotEqualTo(limiter.explain("b-quota", "10.0.0.1").slot());
+            AdmittedRequest admitted =
+                    limiter.track(limiter.check(request("bob", "10.0.0.1"))).orElseThrow();
+            assertThat(redtier.semaphore("a-jobs").availablePermits("bob")).isEqualTo(1);
+            admitted.report("X-Cost", "50");
+            admitted.finish().toCompletableFuture().join();
+
+            assertThat(limiter.check(request("bob", "10.0.0.1")).allowed()).isFalse();
+            assertThat(limiter.checkAll(List.of(request("bob", "10.0.0.1")))
+                            .get(0)
+                            .allowed())
+                    .isFalse();
+            assertThat(redtier.asyncLimiter()
+                            .withPermits()
+                            .check(request("bob", "10.0.0.1"))
+                            .toCompletableFuture()
+                            .join()
+                            .allowed())
+                    .isFalse();
+            assertThat(redtier.semaphore("a-jobs").availablePermits("bob"))
+                    .as("rejected requests return their permits")
+                    .isEqualTo(2);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisServers;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class LimitChangesIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void aRaisedLimitKeepsWhatWasCounted(Algorithm algorithm) {
         try (Redtier redtier = redtier(limit("l", algorithm, new Rate(10, DAY, null)))) {
             assertThat(redtier.limiter().check("l", "bob", 10).allowed()).isTrue();
@@ -73,7 +74,7 @@ class LimitChangesIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void aLoweredLimitKeepsWhatWasCounted(Algorithm algorithm) {
         try (Redtier redtier = redtier(limit("l", algorithm, new Rate(10, DAY, null)))) {
             assertThat(redtier.limiter().check("l", "bob", 6).allowed()).isTrue();

@@ -12,6 +12,7 @@ import io.redtier.runtime.document.LimitEntry.Mode;
 import io.redtier.runtime.document.LimitEntry.OnRedisFailure;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.testing.Crowd;
+import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisServers;
 import io.redtier.runtime.testing.RoundTrips;
@@ -91,7 +92,7 @@ class PipeliningIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void decisionsOnOneKeyBecomeOneCallAndAreExact(Algorithm algorithm) throws Exception {
         List<Decision> decisions = new ArrayList<>();
         try (Redtier redtier = redtier(limit("l", algorithm, RATE));

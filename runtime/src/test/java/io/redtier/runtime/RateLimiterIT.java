@@ -14,6 +14,7 @@ import io.redtier.runtime.document.LimitEntry.OnRedisFailure;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.RedisServers;
@@ -72,7 +73,7 @@ class RateLimiterIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void sixtyFourThreadsInEachOfFourProcessesGetExactlyTheLimit(Algorithm algorithm) throws Exception {
         // Over a day nothing is refilled while the test runs: 1000 per day is one in 86 s, and 1 more is the slack.
         PolicyDocument document =

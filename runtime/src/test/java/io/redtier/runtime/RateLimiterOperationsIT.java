@@ -65,7 +65,7 @@ class RateLimiterOperationsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void oneRoundTripForEachCallHoweverManyLimits(Algorithm algorithm) throws Exception {
         Map<String, LimitEntry> limits = new TreeMap<>();
         for (int i = 0; i < 5; i++) {
@@ -88,7 +88,7 @@ class RateLimiterOperationsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void everyKeyHasATimeToLive(Algorithm algorithm) {
         String name = "ttl-" + algorithm.name().toLowerCase(java.util.Locale.ROOT);
         try (Redtier redtier = redtier(Map.of(name, limit(name, algorithm, new Rate(10, DAY, null))));
@@ -104,7 +104,7 @@ class RateLimiterOperationsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void whatDidNotTakePlaceIsGivenBack(Algorithm algorithm) {
         try (Redtier redtier = redtier(Map.of("r", limit("r", algorithm, new Rate(5, DAY, null))))) {
             RateLimiter limiter = redtier.limiter();

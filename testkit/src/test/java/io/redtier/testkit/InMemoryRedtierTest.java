@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.Permit;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -81,6 +82,31 @@ class InMemoryRedtierTest {
                     .until(() -> !kit.redtier().health().clusters().containsValue(false));
             kit.time().advance(Duration.ofSeconds(3));
             assertThat(held.isHeld()).isTrue();
+        }
+    }
+
+    @Test
+    void renewsPermitsAndStartsQuotasAgainAsTimeAdvances() {
+        try (InMemoryRedtier kit = InMemoryRedtier.start(
+                Policies.at("anywhere:6379"), settings -> settings.commandTimeout(Duration.ofSeconds(10)))) {
+            try (Permit permit =
+                    kit.redtier().semaphore("exports").tryAcquire("ann").orElseThrow()) {
+                kit.time().advance(Duration.ofMinutes(5));
+                assertThat(kit.redtier().semaphore("exports").availablePermits("ann"))
+                        .isEqualTo(1);
+                permit.closeAsync().toCompletableFuture().join();
+            }
+            assertThat(kit.redtier().limiter().check("monthly", "ann", 5).allowed())
+                    .isTrue();
+            kit.time()
+                    .advance(kit.redtier()
+                            .limiter()
+                            .check("monthly", "ann", 5)
+                            .limits()
+                            .get(0)
+                            .retryAfter());
+            assertThat(kit.redtier().limiter().check("monthly", "ann", 5).allowed())
+                    .isTrue();
         }
     }
 }

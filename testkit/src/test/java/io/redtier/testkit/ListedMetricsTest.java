@@ -53,7 +53,7 @@ class ListedMetricsTest {
              "queues": {"mail": {PLACE}},
              "limits": {"orders": {"cluster": "shop/shop", "policy": "shop/catalog", "keyPrefix": "rl:shop:catalog:orders:",
                                    "algorithm": "FixedWindow", "rate": {"limit": 1, "window": "1h"},
-                                   "key": [{"from": "ClientIp"}]}}}
+                                   "responseCost": {"header": "X-Cost"}, "key": [{"from": "ClientIp"}]}}}
             """.replace(
                     "PLACE", "\"cluster\": \"shop/shop\", \"policy\": \"shop/catalog\", \"keyPrefix\": \"catalog:\"")
             .getBytes(StandardCharsets.UTF_8));
@@ -112,7 +112,7 @@ class ListedMetricsTest {
                     .until(() -> workers.running() == 0
                             && redtier.queue("mail", String.class).stats().waiting() == 0);
         }
-        redtier.limiter().check("orders", "bob", 1);
+        redtier.limiter().charge(redtier.limiter().check("orders", "bob", 1), 2);
         kit.stopRedis();
         assertThat(redtier.limiter().check("orders", "bob", 1).degraded()).isTrue();
     }

@@ -37,6 +37,12 @@ final class Policies {
                             "backoff": {"initial": "200ms", "max": "1s"}}},
                  "limits": {
                    LIMITS
+                   "exports": {PLACE, "keyPrefix": "rl:shop:l:exports:", "algorithm": "Concurrency", "rate": {"limit": 2},
+                               "lease": "1m", "onRedisFailure": "LocalShare", "key": [{"from": "ClientIp"}],
+                               "when": {"paths": ["/none"]}},
+                   "monthly": {PLACE, "keyPrefix": "rl:shop:l:monthly:", "algorithm": "CalendarWindow", "rate": {"limit": 5},
+                               "calendar": {"period": "Month"}, "responseCost": {"header": "X-Cost"},
+                               "key": [{"from": "ClientIp"}], "when": {"paths": ["/none"]}},
                    "open": {PLACE, "keyPrefix": "rl:shop:l:open:", "algorithm": "FixedWindow",
                             "rate": {"limit": 1, "window": "1h"}, "key": [{"from": "ClientIp"}], "when": {"paths": ["/none"]}},
                    "closed": {PLACE, "keyPrefix": "rl:shop:l:closed:", "algorithm": "FixedWindow", "onRedisFailure": "Deny",

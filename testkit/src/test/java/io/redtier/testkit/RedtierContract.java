@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExplanation.Where;
 import io.redtier.runtime.Decision;
+import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.JobInfo;
 import io.redtier.runtime.Lock;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.NewJob;
+import io.redtier.runtime.Permit;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RedisData;
@@ -45,6 +47,28 @@ abstract class RedtierContract extends CacheContract {
                 .isGreaterThan(first.fencingToken().orElseThrow());
         second.get().close();
         assertThat(payment.explain("7").leaseLeft()).isNull();
+    }
+
+    @Test
+    void aSemaphoreHasItsPermitsWithAndWithoutRedis() {
+        DistributedSemaphore exports = stage.redtier().semaphore("exports");
+        Permit first = exports.tryAcquire("ann").orElseThrow();
+        Permit second = exports.tryAcquire("ann").orElseThrow();
+        assertThat(exports.tryAcquire("ann")).isEmpty();
+        second.close();
+        assertThat(exports.availablePermits("ann")).isEqualTo(1);
+        stage.stopRedis();
+        assertThat(exports.tryAcquire("ann")).isPresent();
+        assertThat(exports.tryAcquire("ann")).isEmpty();
+        first.close();
+        assertThat(exports.tryAcquire("ann")).isPresent();
+    }
+
+    @Test
+    void aReportedCostUsesUpAQuota() {
+        RateLimiter limiter = stage.redtier().limiter();
+        assertThat(limiter.charge(limiter.check("monthly", "ann", 1), 9)).isTrue();
+        assertThat(limiter.check("monthly", "ann", 1).allowed()).isFalse();
     }
 
     @Test

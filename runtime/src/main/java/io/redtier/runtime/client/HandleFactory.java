@@ -10,6 +10,7 @@ import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RedisData;
@@ -23,6 +24,7 @@ import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
+import io.redtier.runtime.limit.LimitSemaphore;
 import io.redtier.runtime.limit.ScriptedRateLimiter;
 import io.redtier.runtime.lock.LeaseLock;
 import io.redtier.runtime.lock.LockServices;
@@ -94,7 +96,9 @@ public final class HandleFactory implements AutoCloseable {
         this.backgroundTasks = new BackgroundTasks(time);
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
         this.cacheWorkers = new CacheWorkers(policies, time);
-        this.limiter = new ScriptedRateLimiter(policies, meters, counts.rejectedKeys(), time::nanoTime);
+        this.limiter =
+                new ScriptedRateLimiter(policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations);
+        backgroundTasks.running.add(limiter.heldPermits());
         backgroundTasks.running.add(cacheWorkers);
         policies.addListener(document -> earlier.follow(policies.current()));
     }
@@ -108,7 +112,11 @@ public final class HandleFactory implements AutoCloseable {
     }
 
     public AsyncRateLimiter asyncLimiter() {
-        return new AsyncScriptedRateLimiter(limiter, policies, backgroundTasks.operations);
+        return new AsyncScriptedRateLimiter(limiter);
+    }
+
+    public DistributedSemaphore semaphore(String name) {
+        return new LimitSemaphore(Objects.requireNonNull(name, "name"), limiter);
     }
 
     /** Takes the documents that are mounted in a folder: the present one before it returns, and later ones. */

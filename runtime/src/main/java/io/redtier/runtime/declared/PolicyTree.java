@@ -82,14 +82,25 @@ final class PolicyTree {
             // The short form, such as Header:X-User-Id. Its second value may contain colons.
             String[] values = value.split(":", 2);
             for (int i = 0; i < values.length; i++) {
-                element.set(components[i].getName(), PolicyFields.value(components[i].getType(), values[i]));
+                if (!values[i].isEmpty() || i == values.length - 1) {
+                    setComponent(element, components[i], values[i]);
+                }
             }
             return true;
         }
         Optional<RecordComponent> component = Arrays.stream(components)
-                .filter(known -> known.getName().equalsIgnoreCase(part))
+                .filter(known -> PolicyFields.relaxed(known.getName()).equals(PolicyFields.relaxed(part)))
                 .findFirst();
-        component.ifPresent(known -> element.set(known.getName(), PolicyFields.value(known.getType(), value)));
+        component.ifPresent(known -> setComponent(element, known, value));
         return component.isPresent();
+    }
+
+    private static void setComponent(ObjectNode element, RecordComponent component, String value) {
+        if (component.getType() == List.class) {
+            ArrayNode list = element.putArray(component.getName());
+            Arrays.stream(value.split(",", -1)).map(String::strip).forEach(list::add);
+        } else {
+            element.set(component.getName(), PolicyFields.value(component.getType(), value));
+        }
     }
 }

@@ -162,7 +162,10 @@ final class DocumentDecoder {
 
     private LimitEntry limit(DocumentNode node) {
         LimitEntry.Algorithm algorithm = node.constant("algorithm", LimitEntry.Algorithm.class, null);
-        Rate rate = LimitDecoder.rate(node.object("rate"), algorithm);
+        QuotaCalendar calendar = CountingDecoder.calendar(node, algorithm);
+        Duration lease = CountingDecoder.lease(node, algorithm);
+        DocumentNode rateNode = node.object("rate");
+        Rate rate = LimitDecoder.rate(rateNode, algorithm, CountingDecoder.window(rateNode, calendar, lease));
         long cost = LimitDecoder.cost(node, rate);
         List<KeyPart> key = node.objects("key", LimitDecoder::keyPart);
         if (key.isEmpty()) {
@@ -183,7 +186,13 @@ final class DocumentDecoder {
                         (int) response.integer("status", 429L, 400, 599),
                         response.constant("headers", Response.Headers.class, Response.Headers.Draft)),
                 node.constant("onRedisFailure", LimitEntry.OnRedisFailure.class, LimitEntry.OnRedisFailure.Allow),
-                JwtDecoder.of(node));
+                JwtDecoder.of(node),
+                null,
+                List.of(),
+                calendar,
+                lease,
+                CountingDecoder.responseCost(node, algorithm, rate));
+        limit = PlanDecoder.addTo(limit, node);
         if (limit.usesToken() && limit.jwt() == null) {
             node.error("jwt", "is missing; a limit that uses a token needs jwt.issuers");
         }

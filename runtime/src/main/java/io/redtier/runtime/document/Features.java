@@ -18,8 +18,21 @@ public final class Features {
     /** A cache has tags. */
     public static final String TAGS = "tags";
 
+    /** A limit has plans or overrides. */
+    public static final String PLANS = "plans";
+
+    /** A limit has the algorithm CalendarWindow. */
+    public static final String CALENDAR = "calendar";
+
+    /** A limit has the algorithm Concurrency. */
+    public static final String CONCURRENCY = "concurrency";
+
+    /** A limit charges the cost that responses report. */
+    public static final String RESPONSE_COST = "responseCost";
+
     /** The features that this version implements. */
-    public static final Set<String> SUPPORTED = Set.of(TAGS, JWT, SECRET_KEYS);
+    public static final Set<String> SUPPORTED =
+            Set.of(TAGS, JWT, SECRET_KEYS, PLANS, CALENDAR, CONCURRENCY, RESPONSE_COST);
 
     private Features() {}
 
@@ -31,6 +44,18 @@ public final class Features {
         }
         if (limit.key().stream().anyMatch(LimitEntry.KeyPart::secret)) {
             used.add(SECRET_KEYS);
+        }
+        if (limit.hasSeveralRates()) {
+            used.add(PLANS);
+        }
+        if (limit.algorithm() == LimitEntry.Algorithm.CalendarWindow) {
+            used.add(CALENDAR);
+        }
+        if (limit.algorithm() == LimitEntry.Algorithm.Concurrency) {
+            used.add(CONCURRENCY);
+        }
+        if (limit.responseCost() != null) {
+            used.add(RESPONSE_COST);
         }
         return used;
     }

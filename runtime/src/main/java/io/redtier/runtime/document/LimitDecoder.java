@@ -13,14 +13,12 @@ import java.util.regex.Pattern;
 
 /** Decodes the parts of a rate limit. Pure functions, apart from the errors they collect. */
 final class LimitDecoder {
-    private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final Pattern METHOD = Pattern.compile("[A-Z]+");
 
     private LimitDecoder() {}
 
-    static Rate rate(DocumentNode node, Algorithm algorithm) {
+    static Rate rate(DocumentNode node, Algorithm algorithm, Duration window) {
         long limit = node.integer("limit", null, 0, Long.MAX_VALUE);
-        Duration window = node.duration("window", null, MILLISECOND);
         Long burst = node.has("burst") ? (Long) node.integer("burst", null, 1, Long.MAX_VALUE) : null;
         Long queueSize = node.has("queueSize") ? (Long) node.integer("queueSize", null, 1, Long.MAX_VALUE - 1) : null;
         if (burst != null && burst != limit && algorithm != Algorithm.TokenBucket) {
@@ -42,9 +40,12 @@ final class LimitDecoder {
                             + LimitArithmetic.LARGEST_LOG
                             + ", or use algorithm SlidingWindowCounter, which needs only a few bytes for any limit");
         } else {
-            long largest = algorithm == Algorithm.FixedWindow || algorithm == Algorithm.SlidingWindowLog
-                    ? LimitArithmetic.LARGEST_COUNT
-                    : LimitArithmetic.largestAmount(window);
+            long largest =
+                    switch (algorithm) {
+                        case FixedWindow, SlidingWindowLog, CalendarWindow, Concurrency ->
+                            LimitArithmetic.LARGEST_COUNT;
+                        case SlidingWindowCounter, TokenBucket, LeakyBucket -> LimitArithmetic.largestAmount(window);
+                    };
             bounded(node, "limit", limit, largest, window);
             bounded(node, "burst", burst, largest, window);
             bounded(node, "queueSize", queueSize, largest - 1, window);

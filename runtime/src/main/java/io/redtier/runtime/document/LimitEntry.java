@@ -3,6 +3,7 @@ package io.redtier.runtime.document;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,6 +22,11 @@ import java.util.TreeSet;
  * @param response       what a rejected request is answered
  * @param onRedisFailure what is decided while Redis is unreachable
  * @param jwt            how tokens are verified; null if the limit uses none
+ * @param plans          other rates by plan; null if there are none
+ * @param overrides      other rates for named subjects
+ * @param calendar       the periods of a CalendarWindow; null for other algorithms
+ * @param lease          how long a permit of a Concurrency limit lasts without renewal; null for other algorithms
+ * @param responseCost   where responses report their cost; null if they do not
  */
 public record LimitEntry(
         String cluster,
@@ -34,10 +40,16 @@ public record LimitEntry(
         long cost,
         Response response,
         OnRedisFailure onRedisFailure,
-        @JsonInclude(JsonInclude.Include.NON_NULL) JwtEntry jwt) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) JwtEntry jwt,
+        @JsonInclude(JsonInclude.Include.NON_NULL) LimitPlans plans,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LimitPlans.SubjectOverride> overrides,
+        @JsonInclude(JsonInclude.Include.NON_NULL) QuotaCalendar calendar,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Duration lease,
+        @JsonInclude(JsonInclude.Include.NON_NULL) ResponseCost responseCost) {
 
     public LimitEntry {
         key = List.copyOf(key);
+        overrides = List.copyOf(overrides);
     }
 
     /** Creates a limit that uses none of the fields that were added after version 0.2.0. */
@@ -53,13 +65,108 @@ public record LimitEntry(
             long cost,
             Response response,
             OnRedisFailure onRedisFailure) {
-        this(cluster, policy, keyPrefix, mode, algorithm, rate, key, when, cost, response, onRedisFailure, null);
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                mode,
+                algorithm,
+                rate,
+                key,
+                when,
+                cost,
+                response,
+                onRedisFailure,
+                null,
+                null,
+                List.of(),
+                null,
+                null,
+                null);
     }
 
     /** Returns the same limit with other token settings. */
     public LimitEntry withJwt(JwtEntry other) {
         return new LimitEntry(
-                cluster, policy, keyPrefix, mode, algorithm, rate, key, when, cost, response, onRedisFailure, other);
+                cluster,
+                policy,
+                keyPrefix,
+                mode,
+                algorithm,
+                rate,
+                key,
+                when,
+                cost,
+                response,
+                onRedisFailure,
+                other,
+                plans,
+                overrides,
+                calendar,
+                lease,
+                responseCost);
+    }
+
+    /** Returns the same limit with other plans and overrides. */
+    public LimitEntry withPlans(LimitPlans otherPlans, List<LimitPlans.SubjectOverride> otherOverrides) {
+        return new LimitEntry(
+                cluster,
+                policy,
+                keyPrefix,
+                mode,
+                algorithm,
+                rate,
+                key,
+                when,
+                cost,
+                response,
+                onRedisFailure,
+                jwt,
+                otherPlans,
+                otherOverrides,
+                calendar,
+                lease,
+                responseCost);
+    }
+
+    /** Returns the limit as it applies to one plan or subject: with that rate, and without plans and overrides. */
+    public LimitEntry withOnlyRate(Rate other) {
+        return new LimitEntry(
+                cluster,
+                policy,
+                keyPrefix,
+                mode,
+                algorithm,
+                other,
+                key,
+                when,
+                cost,
+                response,
+                onRedisFailure,
+                jwt,
+                null,
+                List.of(),
+                calendar,
+                lease,
+                responseCost);
+    }
+
+    /** Returns what {@code rate.limit} refers to, such as "per 1m", "per month (UTC)" or "at a time". */
+    public String periodText() {
+        if (calendar != null) {
+            return "per " + calendar.period().name().toLowerCase(Locale.ROOT) + " (" + calendar.timeZone() + ")";
+        }
+        return algorithm == Algorithm.Concurrency ? "at a time" : "per " + Durations.format(rate.window());
+    }
+
+    /** Returns whether the rate depends on the plan or the subject. */
+    public boolean hasSeveralRates() {
+        return plans != null || !overrides.isEmpty();
+    }
+
+    /** Returns whether the limit works only where the response is seen: to release a permit, or to charge a cost. */
+    public boolean needsResponse() {
+        return algorithm == Algorithm.Concurrency || responseCost != null;
     }
 
     /** Returns whether the limit depends on the token of a request. */
@@ -72,6 +179,9 @@ public record LimitEntry(
         Set<String> names = new TreeSet<>();
         key.stream().filter(part -> part.from() == KeyPart.Source.Claim).forEach(part -> names.add(part.name()));
         when.claims().forEach(claim -> names.add(claim.name()));
+        if (plans != null && plans.from() == LimitPlans.Source.Claim) {
+            names.add(plans.name());
+        }
         return names;
     }
 
@@ -99,8 +209,19 @@ public record LimitEntry(
          * A bucket that leaks {@code limit} per window evenly. With {@code queueSize} requests wait in it for their
          * turn, one every {@code window / limit}; without it holds {@code limit}, and what does not fit is rejected.
          */
-        LeakyBucket
+        LeakyBucket,
+        /** At most {@code limit} in each day or month of {@code calendar}. */
+        CalendarWindow,
+        /** At most {@code limit} requests in flight. Each request holds a permit with a {@code lease}. */
+        Concurrency
     }
+
+    /**
+     * Where a response reports what its request has cost.
+     *
+     * @param header the name of a response header or trailer
+     */
+    public record ResponseCost(String header) {}
 
     /** What is decided while Redis is unreachable. */
     public enum OnRedisFailure {
@@ -116,7 +237,7 @@ public record LimitEntry(
      * How much is allowed.
      *
      * @param limit  cost allowed per window; 0: nothing, ever, also without Redis
-     * @param window above 0
+     * @param window above 0; the nominal length of a calendar period, or the lease of a permit
      * @param burst  capacity of the token bucket, 1 or more; null means {@code limit}, and is the only choice for
      *               other algorithms
      * @param queueSize how much may wait in a LeakyBucket, 1 or more; null: nothing waits, and is the only choice for

@@ -1,18 +1,20 @@
 package io.redtier.runtime.limit;
 
+import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.limit.LimitCall.Mode;
-import io.redtier.runtime.limit.ScriptedRateLimiter.Place;
+import io.redtier.runtime.limit.LimitDecider.Place;
 import io.redtier.runtime.policy.ActivePolicy;
-import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -20,35 +22,66 @@ import java.util.concurrent.CompletionStage;
 /** Decides as a {@link ScriptedRateLimiter} does, for callers that hold no thread meanwhile. */
 public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
     private final ScriptedRateLimiter limiter;
-    private final PolicyStore policies;
+    private final LimitDecider decider;
     private final AsyncOperations operations;
 
-    /**
-     * @param limiter    knows the limits
-     * @param policies   gives the current limits at each call
-     * @param operations carries the calls out
-     */
-    public AsyncScriptedRateLimiter(ScriptedRateLimiter limiter, PolicyStore policies, AsyncOperations operations) {
+    /** @param limiter knows the limits, and whether permits are taken */
+    public AsyncScriptedRateLimiter(ScriptedRateLimiter limiter) {
         this.limiter = limiter;
-        this.policies = policies;
-        this.operations = operations;
+        this.decider = limiter.decider();
+        this.operations = decider.operations();
+    }
+
+    @Override
+    public AsyncRateLimiter withPermits() {
+        return new AsyncScriptedRateLimiter(limiter.withPermits());
+    }
+
+    @Override
+    public AsyncRateLimiter forPlan(String plan) {
+        return new AsyncScriptedRateLimiter(limiter.forPlan(plan));
     }
 
     @Override
     public CompletionStage<Decision> check(RequestAttributes request) {
-        return operations.run(() -> {
-            ActivePolicy active = policies.current();
-            return decide(active, ScriptedRateLimiter.pending(active, limiter.matching(active, request)));
-        });
+        return operations.run(
+                () -> {
+                    ActivePolicy active = limiter.active();
+                    return decide(active, LimitDecider.pending(active, limiter.matching(active, request)));
+                },
+                this::release);
     }
 
     @Override
     public CompletionStage<Decision> check(String limit, String subject, long cost) {
-        return operations.run(() -> {
-            ActivePolicy active = policies.current();
-            return decide(
-                    active, ScriptedRateLimiter.pending(active, List.of(limiter.single(active, limit, subject, cost))));
-        });
+        return operations.run(
+                () -> {
+                    ActivePolicy active = limiter.active();
+                    return decide(
+                            active,
+                            LimitDecider.pending(active, List.of(limiter.single(active, limit, subject, cost))));
+                },
+                this::release);
+    }
+
+    @Override
+    public CompletionStage<Void> release(Decision decision) {
+        return decider.permits().releaseAsync(decision.limits()).thenApply(all -> null);
+    }
+
+    @Override
+    public CompletionStage<Boolean> charge(Decision decision, long cost) {
+        return operations.run(() -> decider.costs().chargeAsync(decision, cost));
+    }
+
+    @Override
+    public Optional<AdmittedRequest> track(Decision decision) {
+        return limiter.track(decision);
+    }
+
+    @Override
+    public Set<String> costHeaders() {
+        return limiter.costHeaders();
     }
 
     /** Asks one place after the other, mostly one. */
@@ -59,29 +92,31 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
         return operations
                 .calls()
                 .eval(active.redis(request.cluster()), LimitCall.count(request.next()), Repeat.UNSAFE)
-                .exceptionally(AsyncScriptedRateLimiter::unavailable)
+                .exceptionally(failure -> unavailable(request, failure))
                 .thenCompose(reply -> {
-                    limiter.answer(active, request, reply);
+                    decider.answer(active, request, Mode.COUNT, reply);
                     return decide(active, request);
                 });
     }
 
     /** The failure as a reply. */
-    private static Object unavailable(Throwable failure) {
+    private Object unavailable(PendingDecision request, Throwable failure) {
         Throwable cause = AsyncOperations.cause(failure);
         if (cause instanceof RedisUnavailableException) {
             return cause;
         }
+        decider.abandon(request);
         throw new CompletionException(cause);
     }
 
     @Override
     public CompletionStage<Boolean> refund(Decision decision) {
         return operations.run(() -> {
-            ActivePolicy active = policies.current();
+            ActivePolicy active = limiter.active();
             List<CompletableFuture<Boolean>> all = new ArrayList<>();
+            all.add(decider.permits().releaseAsync(decision.limits()));
             for (Map.Entry<Place, List<LimitCall>> group :
-                    limiter.toRefund(active, decision.limits()).entrySet()) {
+                    decider.toRefund(active, decision.limits()).entrySet()) {
                 all.add(operations
                         .calls()
                         .eval(

@@ -3,7 +3,6 @@ package io.redtier.runtime.limit;
 import io.redtier.runtime.document.LimitArithmetic;
 import io.redtier.runtime.document.LimitEntry;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** Encodes a limit and the cost of a request as an argument of {@code limits.lua}. Pure functions. */
 final class LimitArgument {
@@ -19,13 +18,20 @@ final class LimitArgument {
         LimitEntry.Rate rate = policy.rate();
         // A log remembers times and not levels, so that its window needs no coarser unit to stay exact.
         boolean log = policy.algorithm() == LimitEntry.Algorithm.SlidingWindowLog;
+        // Permits expire in ms, as permits.lua writes them.
+        long tick = log
+                ? 1
+                : policy.algorithm() == LimitEntry.Algorithm.Concurrency
+                        ? 1_000
+                        : LimitArithmetic.tickMicros(rate.window());
+        long windowTicks = rate.window().toMillis() * 1_000 / tick;
         return ByteBuffer.allocate(SIZE)
                 .put((byte) letter(policy))
                 .put((byte) (policy.mode() == LimitEntry.Mode.Shadow ? 's' : 'e'))
                 .putDouble(rate.limit())
                 .putDouble(rate.capacity())
-                .putDouble(log ? rate.window().toMillis() * 1_000 : LimitArithmetic.windowTicks(rate.window()))
-                .putDouble(log ? 1 : LimitArithmetic.tickMicros(rate.window()))
+                .putDouble(windowTicks)
+                .putDouble(tick)
                 .putDouble(cost)
                 .array();
     }
@@ -40,14 +46,18 @@ final class LimitArgument {
             case SlidingWindowCounter -> 'C';
             case TokenBucket -> 'B';
             case LeakyBucket -> policy.rate().queueSize() == null ? 'B' : 'Q';
+            case CalendarWindow -> 'D';
+            case Concurrency -> 'P';
         };
     }
 
-    /** With where the request was counted, to give it back. */
-    static byte[] with(byte[] argument, double number) {
-        byte[] longer = Arrays.copyOf(argument, SIZE + Double.BYTES);
-        ByteBuffer.wrap(longer).putDouble(SIZE, number);
-        return longer;
+    /** Appends where the request was counted, and the further numbers of its algorithm. */
+    static byte[] with(byte[] argument, double place, byte[] further) {
+        return ByteBuffer.allocate(SIZE + Double.BYTES + further.length)
+                .put(argument)
+                .putDouble(place)
+                .put(further)
+                .array();
     }
 
     static double cost(byte[] argument) {

@@ -16,9 +16,14 @@ import java.util.List;
  * @param limit   the limit
  * @param subject the key that is counted
  * @param cost    1 or more
- * @param place   where the request was counted, to give it back; else 0
+ * @param place   where the request was counted, to give it back; the ID of the permit to take; else 0
+ * @param releasing the IDs of permits to release before this call takes one
  */
-record LimitCall(PreparedLimit limit, String subject, long cost, long place) {
+record LimitCall(PreparedLimit limit, String subject, long cost, long place, List<Long> releasing) {
+    LimitCall(PreparedLimit limit, String subject, long cost, long place) {
+        this(limit, subject, cost, place, List.of());
+    }
+
     /** A request that is not counted yet. */
     LimitCall(PreparedLimit limit, String subject, long cost) {
         this(limit, subject, cost, 0);
@@ -28,7 +33,11 @@ record LimitCall(PreparedLimit limit, String subject, long cost, long place) {
     enum Mode {
         COUNT("1"),
         PEEK("0"),
-        REFUND("-1");
+        REFUND("-1"),
+        /** Counts even above the limit. */
+        CHARGE("+"),
+        /** Peeks, and shows a debt as a negative remainder. */
+        USAGE("?");
 
         // Nobody writes into it.
         @SuppressWarnings("ImmutableEnumChecker")
@@ -59,10 +68,7 @@ record LimitCall(PreparedLimit limit, String subject, long cost, long place) {
         List<byte[]> all = new ArrayList<>(calls.size() + 1);
         all.add(mode.argument);
         for (LimitCall call : calls) {
-            all.add(
-                    mode == Mode.REFUND
-                            ? call.limit.refundArgument(call.cost, call.place)
-                            : call.limit.argument(call.cost));
+            all.add(call.limit.argument(mode, call));
         }
         return all;
     }
@@ -81,19 +87,21 @@ record LimitCall(PreparedLimit limit, String subject, long cost, long place) {
     Decision.Limit answer(Mode mode, ByteBuffer numbers) {
         boolean counted = numbers.getDouble() == 1 && mode == Mode.COUNT;
         boolean within = numbers.getDouble() == 1;
-        return answer(
+        Decision.Limit answer = answer(
                 within,
-                counted && within,
+                counted && within && (place != 0 || !limit.isConcurrency()),
                 (long) numbers.getDouble(),
                 micros(numbers.getDouble()),
                 micros(numbers.getDouble()),
                 micros(numbers.getDouble()),
                 (long) numbers.getDouble());
+        limit.observe(answer.place(), answer.resetAfter());
+        return answer;
     }
 
     /** Asks for it to be counted. */
     ScriptCall count() {
-        return limit.count(subject, cost);
+        return limit.count(this);
     }
 
     /** Asks for a request to be counted by limits whose keys share a slot. */

@@ -100,7 +100,8 @@ final class LimitKey {
     }
 
     private static boolean countsPreflights(LimitEntry limit) {
-        return limit.rate().allowsNothing() || limit.when().methods().contains("OPTIONS");
+        return limit.rate().allowsNothing() && !limit.hasSeveralRates()
+                || limit.when().methods().contains("OPTIONS");
     }
 
     private static String claim(LimitEntry limit, KeyPart part, RequestAttributes request, Identity identity) {
@@ -189,7 +190,7 @@ final class LimitKey {
     }
 
     /** Escapes the separator of parts and the braces of the key. */
-    private static String escape(String value) {
+    static String escape(String value) {
         return value.replace("%", "%25").replace("|", "%7C").replace("{", "%7B").replace("}", "%7D");
     }
 }

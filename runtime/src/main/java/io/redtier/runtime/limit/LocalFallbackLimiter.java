@@ -9,25 +9,34 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Decides while Redis is unavailable, by each limit's {@code onRedisFailure}. With {@code LocalShare} every algorithm
  * becomes a leaky bucket with this instance's share of the limit. It starts empty, so at the start of an outage a
- * subject may get its share once more. Remembers the last 100 000 subjects. Thread-safe.
+ * subject may get its share once more. A concurrency limit compares its share with the permits that this instance holds. Remembers the last 100 000 subjects. Thread-safe.
  */
 final class LocalFallbackLimiter {
     private static final int MAX_SUBJECTS = 100_000;
     /** The place of what is counted here: the script numbers its own from 0. */
     private static final long HERE = -1;
 
+    /** In multiples of the share, as in {@code limits.lua}. */
+    private static final int MAX_DEBT = 1_000;
+
     private static final Duration A_SECOND = Duration.ofSeconds(1);
 
     private final LongSupplier nanoTime;
+    private final ToIntFunction<String> heldPermits;
     private final Cache<String, Level> levels =
             Caffeine.newBuilder().maximumSize(MAX_SUBJECTS).build();
 
-    /** @param nanoTime a clock that only goes forward, in nanoseconds */
-    LocalFallbackLimiter(LongSupplier nanoTime) {
+    /**
+     * @param nanoTime a clock that only goes forward, in nanoseconds
+     * @param heldPermits returns how many permits this instance holds under a Redis key
+     */
+    LocalFallbackLimiter(LongSupplier nanoTime, ToIntFunction<String> heldPermits) {
+        this.heldPermits = heldPermits;
         this.nanoTime = nanoTime;
     }
 
@@ -63,6 +72,16 @@ final class LocalFallbackLimiter {
         }
     }
 
+    /** Charges the cost of a response to this instance's share, even above the share. */
+    synchronized void charge(LimitCall call, int instances) {
+        if (call.policy().onRedisFailure() == OnRedisFailure.LocalShare) {
+            Share share = new Share(call, instances, nanoTime.getAsLong());
+            levels.put(
+                    share.key,
+                    new Level(Math.min(share.used + call.cost(), share.capacity * (MAX_DEBT + 1.0)), share.now));
+        }
+    }
+
     /** How much of a bucket is used, in costs, and when that was. */
     private record Level(double used, long at) {}
 
@@ -85,7 +104,9 @@ final class LocalFallbackLimiter {
             // Whatever the number of instances: a single request of the usual cost must be able to pass.
             this.capacity = Math.max(call.policy().cost(), rate.capacity() / instances);
             Level level = onFailure == OnRedisFailure.LocalShare ? levels.getIfPresent(key) : null;
-            this.used = level == null ? 0 : Math.max(0, level.used - (now - level.at) * perNano);
+            this.used = call.limit().isConcurrency()
+                    ? heldPermits.applyAsInt(key)
+                    : level == null ? 0 : Math.max(0, level.used - (now - level.at) * perNano);
         }
 
         boolean isShadow() {
@@ -104,6 +125,21 @@ final class LocalFallbackLimiter {
         }
 
         Decision.Limit answer(boolean counted) {
+            if (call.limit().isConcurrency()) {
+                // With Allow the request holds a permit too, which counts as soon as Redis is back.
+                boolean holds = counted && call.place() != 0;
+                long remaining = onFailure == OnRedisFailure.LocalShare && within()
+                        ? (long) (capacity - used) - (holds ? 1 : 0)
+                        : 0;
+                return call.answer(
+                        within(),
+                        holds,
+                        remaining,
+                        Duration.ZERO,
+                        within() ? Duration.ZERO : A_SECOND,
+                        Duration.ZERO,
+                        call.place());
+            }
             if (onFailure != OnRedisFailure.LocalShare || call.policy().rate().allowsNothing()) {
                 return call.answer(
                         within(), false, 0, Duration.ZERO, within() ? Duration.ZERO : A_SECOND, Duration.ZERO, 0);

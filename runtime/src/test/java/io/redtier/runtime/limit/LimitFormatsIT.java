@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
+import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.FormatOne;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
@@ -24,7 +25,7 @@ class LimitFormatsIT {
     static final OneRedis REDIS = new OneRedis();
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void olderLibrariesCountInTheSamePlace(Algorithm algorithm) throws IOException {
         PreparedLimit limit =
                 new PreparedLimit("shared", limit("shared", algorithm, new Rate(10, Duration.ofHours(1), null)));

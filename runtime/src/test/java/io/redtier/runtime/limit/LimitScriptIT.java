@@ -64,7 +64,8 @@ class LimitScriptIT {
     Arbitrary<LimitEntry> limit() {
         Arbitrary<Long> small = Arbitraries.longs().between(1, 20);
         return Combinators.combine(
-                        Arbitraries.of(Algorithm.class),
+                        Arbitraries.of(Algorithm.class)
+                                .filter(algorithm -> algorithm.name().matches(Documents.RATE_ALGORITHMS)),
                         small,
                         Arbitraries.of(1L, 7L, 1_000L, 60_000L, 3_600_000L),
                         small.injectNull(0.4),

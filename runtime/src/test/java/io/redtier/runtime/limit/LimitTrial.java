@@ -21,9 +21,9 @@ import redis.clients.jedis.Jedis;
 /** Some limits in Redis and their models, under one clock that the test moves. Not thread-safe. */
 final class LimitTrial {
     private static final long START_MICROS = 1_700_000_000_123_456L;
-    private static final String SECONDS = "test:seconds";
-    private static final String MICROS = "test:micros";
-    private static final String TTL = "test:ttl";
+    static final String SECONDS = "test:seconds";
+    static final String MICROS = "test:micros";
+    static final String TTL = "test:ttl";
 
     enum Act {
         CHECK,
@@ -145,7 +145,13 @@ final class LimitTrial {
                 .map(request -> new ScriptCall(
                         PreparedLimit.LIMITS,
                         List.of(key(prepared.get(limitOf(request)))),
-                        List.of(new byte[0], prepared.get(limitOf(request)).argument(request.cost)),
+                        List.of(
+                                new byte[0],
+                                LimitCall.arguments(
+                                                LimitCall.Mode.COUNT,
+                                                List.of(new LimitCall(
+                                                        prepared.get(limitOf(request)), subject, request.cost)))
+                                        .get(1)),
                         null))
                 .toList();
         ScriptMerge.Merged merged = new LimitMerge(PreparedLimit.LIMITS, null).merge(calls);
@@ -278,7 +284,7 @@ final class LimitTrial {
     }
 
     /** The script with the test's clock, whose keys never expire but tell the time to live that they were to get. */
-    private static byte[] script(Jedis redis) {
+    static byte[] script(Jedis redis) {
         try (InputStream in = LimitTrial.class.getResourceAsStream("/redtier/lua/limits.lua")) {
             String source = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             source = replace(source, "call('TIME')", "call('MGET', '" + SECONDS + "', '" + MICROS + "')");

@@ -20,7 +20,7 @@ class LocalFallbackLimiterTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - 1_000);
-    private final LocalFallbackLimiter fallback = new LocalFallbackLimiter(clock::get);
+    private final LocalFallbackLimiter fallback = new LocalFallbackLimiter(clock::get, key -> 0);
 
     private static LimitCall call(Algorithm algorithm, Rate rate, OnRedisFailure onFailure, Mode mode) {
         LimitEntry limit = Documents.limit("l", algorithm, rate, mode, onFailure);
@@ -32,7 +32,7 @@ class LocalFallbackLimiterTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Algorithm.class)
+    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
     void anInstanceGrantsItsPartAndNoMore(Algorithm algorithm) {
         LimitCall call = call(algorithm, new Rate(10, SECOND, null), OnRedisFailure.LocalShare, Mode.Enforce);
         for (int i = 0; i < 3; i++) {

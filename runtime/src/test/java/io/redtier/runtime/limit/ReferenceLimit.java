@@ -30,6 +30,7 @@ interface ReferenceLimit {
 
     static ReferenceLimit of(LimitEntry.Algorithm algorithm, LimitEntry.Rate rate, long window) {
         return switch (algorithm) {
+            case CalendarWindow, Concurrency -> throw new IllegalArgumentException("no model for " + algorithm);
             case FixedWindow -> new FixedWindow(rate.limit(), window);
             case SlidingWindowLog -> new Log(rate.limit(), window);
             case SlidingWindowCounter -> new Counter(rate.limit(), window);

@@ -1,5 +1,6 @@
 package io.redtier.runtime.testing;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redtier.runtime.document.CacheEntry;
@@ -26,6 +27,9 @@ import java.util.Map;
 
 /** Policy documents for tests. */
 public final class Documents {
+    /** Matches the names of the algorithms that take any {@code rate.window}. */
+    public static final String RATE_ALGORITHMS = "(?!CalendarWindow|Concurrency).*";
+
     public static final String CLUSTER = "shop/shop";
     public static final Workload WORKLOAD = new Workload("shop", "Deployment", "catalog");
 
@@ -195,5 +199,33 @@ public final class Documents {
 
     public static PolicyDocument document(ClusterEntry cluster) {
         return document(cluster, Map.of());
+    }
+
+    /**
+     * Returns limits that count by {@code X-User-Id} unless they set a key.
+     *
+     * @param limits the JSON object of the document's section {@code limits}, with single quotes
+     */
+    public static Map<String, LimitEntry> limits(String limits) {
+        try {
+            ObjectMapper json = new ObjectMapper();
+            ObjectNode root =
+                    (ObjectNode) json.readTree(PolicyDocuments.write(document(standalone("127.0.0.1:1"), Map.of())));
+            root.set("limits", json.readTree(limits.replace('\'', '"')));
+            for (Map.Entry<String, JsonNode> entry : root.get("limits").properties()) {
+                ObjectNode limit = ((ObjectNode) entry.getValue())
+                        .put("cluster", CLUSTER)
+                        .put("policy", "shop/catalog-limits")
+                        .put("keyPrefix", "rl:shop:catalog-limits:" + entry.getKey() + ":");
+                if (!limit.has("key")) {
+                    limit.putArray("key").addObject().put("from", "Header").put("name", "X-User-Id");
+                }
+            }
+            // Written and read again, as an instance receives it.
+            return PolicyDocuments.read(PolicyDocuments.write(PolicyDocuments.read(json.writeValueAsBytes(root))))
+                    .limits();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

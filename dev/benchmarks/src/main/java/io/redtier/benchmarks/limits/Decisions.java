@@ -9,6 +9,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class Decisions {
     /** A limit of each algorithm, which has its name. */
     public static Map<String, LimitEntry> allAlgorithms() {
         Map<String, LimitEntry> limits = new TreeMap<>();
-        for (Algorithm algorithm : Algorithm.values()) {
+        for (Algorithm algorithm : EnumSet.range(Algorithm.FixedWindow, Algorithm.LeakyBucket)) {
             String name = name(algorithm);
             limits.put(name, Policies.limit(name, algorithm));
         }

@@ -32,6 +32,7 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,7 +91,7 @@ public final class LimitContests {
             Map<String, Operation> all = new TreeMap<>();
             all.put(RETURN_ONE, returnOne(jedis));
             all.put(GET_SET_NAME, getSet(jedis));
-            for (Algorithm algorithm : Algorithm.values()) {
+            for (Algorithm algorithm : EnumSet.range(Algorithm.FixedWindow, Algorithm.LeakyBucket)) {
                 all.put(algorithm.name(), decision(redtier, algorithm));
             }
             Map<String, Double> micros = new TreeMap<>();
@@ -102,7 +103,7 @@ public final class LimitContests {
                 micros.put(name, redis.evalshaMicros());
                 report.say("  %-30s %6.2f", name, micros.get(name));
             });
-            for (Algorithm algorithm : Algorithm.values()) {
+            for (Algorithm algorithm : EnumSet.range(Algorithm.FixedWindow, Algorithm.LeakyBucket)) {
                 double own = micros.get(algorithm.name());
                 report.add(
                         "limiter-server-time-" + Decisions.name(algorithm),
@@ -127,12 +128,12 @@ public final class LimitContests {
             Contest contest = new Contest("One decision, 10 000 keys", threads)
                     .with(RETURN_ONE, returnOne(jedis))
                     .with(GET_SET_NAME, getSet(jedis));
-            for (Algorithm algorithm : Algorithm.values()) {
+            for (Algorithm algorithm : EnumSet.range(Algorithm.FixedWindow, Algorithm.LeakyBucket)) {
                 contest.with(algorithm.name(), decision(redtier, algorithm));
             }
             contest.with("five limits", fiveLimits(several)).run(effort);
             report.raw(contest);
-            for (Algorithm algorithm : Algorithm.values()) {
+            for (Algorithm algorithm : EnumSet.range(Algorithm.FixedWindow, Algorithm.LeakyBucket)) {
                 Double goal = algorithm == Algorithm.SlidingWindowLog ? null : Double.valueOf(0.85);
                 String name = "limiter-" + Decisions.name(algorithm);
                 report.add(name, contest, algorithm.name(), GET_SET_NAME, goal);

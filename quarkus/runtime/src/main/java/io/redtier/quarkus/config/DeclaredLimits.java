@@ -23,14 +23,14 @@ public interface DeclaredLimits {
         /** Prefix of the limit's keys in Redis; by default derived from redtier.redis.key-prefix. */
         Optional<String> keyPrefix();
 
-        /** Algorithm: FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket or LeakyBucket. Required. */
+        /** Algorithm: FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket, LeakyBucket, CalendarWindow or Concurrency. Required. */
         Optional<String> algorithm();
 
         /** Requests per window. Required. */
         @WithName("rate.limit")
         Optional<Long> rateLimit();
 
-        /** Length of the window, such as 1m. Required. */
+        /** Length of the window, such as 1m. Required, except for CalendarWindow and Concurrency. */
         @WithName("rate.window")
         Optional<String> rateWindow();
 
@@ -81,5 +81,35 @@ public interface DeclaredLimits {
 
         /** Behavior while Redis is unavailable: Allow, Deny or LocalShare. */
         Optional<String> onRedisFailure();
+
+        /** Where the plan of a request comes from: Header, which is read only from trusted proxies. */
+        @WithName("plans.from")
+        Optional<String> plansFrom();
+
+        /** The header that names the plan. */
+        @WithName("plans.name")
+        Optional<String> plansName();
+
+        /** Plans as name:limit, separated by commas, such as free:100,pro:1000. */
+        @WithName("plans.rates")
+        Optional<String> plansRates();
+
+        /** Overrides as subject:plan or subject::limit, separated by commas. */
+        Optional<String> overrides();
+
+        /** With CalendarWindow: Day or Month. */
+        @WithName("calendar.period")
+        Optional<String> calendarPeriod();
+
+        /** With CalendarWindow: an IANA time zone; UTC by default. */
+        @WithName("calendar.time-zone")
+        Optional<String> calendarTimeZone();
+
+        /** With Concurrency: how long a permit lasts without renewal; 15s by default. */
+        Optional<String> lease();
+
+        /** The response header in which endpoints report the cost of a request. */
+        @WithName("response-cost.header")
+        Optional<String> responseCostHeader();
     }
 }
