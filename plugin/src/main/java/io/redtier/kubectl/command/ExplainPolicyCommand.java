@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.kubectl.explain.ClusterText;
 import io.redtier.kubectl.explain.PolicySummary;
 import io.redtier.kubectl.kube.ExitCode;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Explains a policy. */
 @Command(
         name = "policy",
-        description = "Shows the workloads that a policy targets, whether it is in effect, and its"
+        description = "Shows the workloads and routes that a policy targets, whether it is in effect, and its"
                 + " activity in the last minute. Exits with 3 if the policy is not in effect.")
 final class ExplainPolicyCommand extends ClusterCommand {
 
@@ -47,9 +48,28 @@ final class ExplainPolicyCommand extends ClusterCommand {
         return found.stream().allMatch(PolicySummary::isInForce) ? ExitCode.OK : ExitCode.NOT_WELL;
     }
 
+    private static Tree tree(GatewayStatus gateway) {
+        return new Tree(
+                SafeText.of("at the gateway, which calls " + gateway.getHost() + ":" + gateway.getHttpPort()
+                        + " (gRPC: " + gateway.getGrpcPort() + ")"),
+                Stream.ofNullable(gateway.getRoutes())
+                        .flatMap(List::stream)
+                        .map(route -> Tree.leaf(SafeText.of(
+                                route.getKind() + "/" + route.getName() + ": " + listed(route.getPaths(), "all paths")
+                                        + " on " + listed(route.getHosts(), "all hosts"))))
+                        .toList());
+    }
+
+    private static String listed(List<String> values, String all) {
+        return values == null ? all : String.join(", ", values);
+    }
+
     private static Tree tree(PolicySummary policy, Style style) {
         List<Tree> branches = new ArrayList<>();
         policy.workloads().forEach(workload -> branches.add(Tree.leaf("for " + SafeText.of(workload))));
+        if (policy.gateway() != null) {
+            branches.add(tree(policy.gateway()));
+        }
         branches.add(Tree.leaf("on " + SafeText.of(ClusterText.of(policy.redisCluster()))));
         if (policy.instances() != null) {
             branches.add(Tree.leaf("applied by " + SafeText.of(policy.instances()) + " instances"));

@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import io.redtier.kubectl.explain.GatewayRules;
 import io.redtier.kubectl.explain.PublishedPolicies;
 import io.redtier.kubectl.explain.RequestRules;
 import io.redtier.kubectl.kube.ExitCode;
@@ -49,9 +50,17 @@ final class ExplainRequestCommand extends ClusterCommand {
     private String client;
 
     @Option(
+            names = "--host",
+            paramLabel = "NAME",
+            description =
+                    "Host name of the request, for policies that target routes. Default: the Host header, or each host name of the routes.")
+    private String host;
+
+    @Option(
             names = "--workload",
             paramLabel = "NAME",
-            description = "Name of the workload. Default: all workloads in the namespace that have policies.")
+            description =
+                    "Name of the workload, or gateway for the rate limit service. Default: all workloads in the namespace that have policies.")
     private String workload;
 
     @Mixin
@@ -69,7 +78,7 @@ final class ExplainRequestCommand extends ClusterCommand {
         List<RequestRules> rules = PublishedPolicies.read(kubectl).stream()
                 .filter(document ->
                         workload == null || document.workload().name().equals(workload))
-                .map(document -> rules(document, given))
+                .flatMap(document -> rules(document, given).stream())
                 .toList();
         if (rules.isEmpty()) {
             throw new PluginFailure(
@@ -81,11 +90,17 @@ final class ExplainRequestCommand extends ClusterCommand {
         return ExitCode.OK;
     }
 
-    private RequestRules rules(PolicyDocument document, MultiMap given) {
+    private List<RequestRules> rules(PolicyDocument document, MultiMap given) {
         try {
-            return RequestRules.of(document, HttpMethod.valueOf(method.toUpperCase(Locale.ROOT)), path, given, client);
+            HttpMethod verb = HttpMethod.valueOf(method.toUpperCase(Locale.ROOT));
+            return document.gateway() == null
+                    ? List.of(RequestRules.of(document, verb, path, given, client))
+                    : GatewayRules.of(document, host == null ? given.get("Host") : host, verb, path, given, client);
         } catch (IllegalArgumentException e) {
-            throw new PluginFailure(ExitCode.USAGE, "sidecars reject this request with status 400: " + e.getMessage());
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    (document.gateway() == null ? "sidecars reject" : "the rate limit service rejects")
+                            + " this request with status 400: " + e.getMessage());
         }
     }
 
@@ -114,6 +129,10 @@ final class ExplainRequestCommand extends ClusterCommand {
                                 "by policy " + SafeText.of(limit.policy()))))));
         if (rules.limits().isEmpty()) {
             branches.add(Tree.leaf("no rate limit applies to this request"));
+        }
+        if (rules.host() != null) {
+            return new Tree(
+                    style.strong(SafeText.of(rules.workload())) + "  for host " + SafeText.of(rules.host()), branches);
         }
         branches.add(
                 rules.cache() == null

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ClusterKind;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.policy.CacheStatus;
+import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.kubectl.status.StatusReader;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  *
  * @param redisCluster namespace and name
  * @param workloads that it names, such as Deployment/catalog
+ * @param gateway the address of the rate limit service, and the routes for which the policy is in effect
  * @param instances that run it, such as 2/2
  * @param entries its caches or limits, with what they did in the last minute
  * @param conditions what the operator says of it
@@ -30,9 +32,13 @@ public record PolicySummary(
         String name,
         String redisCluster,
         List<String> workloads,
+        GatewayStatus gateway,
         String instances,
         List<Entry> entries,
         List<State> conditions) {
+
+    private static final List<String> REQUIRED = List.of("Accepted", "Enforced");
+    private static final List<String> OF_GATEWAYS = List.of("ServiceReady", "GatewayConnected");
 
     /** A cache or a limit. */
     public record Entry(String name, String activity) {}
@@ -47,7 +53,10 @@ public record PolicySummary(
     /** Whether all instances run it as it is now. */
     @JsonIgnore
     public boolean isInForce() {
-        return conditions.stream().filter(State::good).count() == 2;
+        return conditions.stream()
+                        .filter(state -> state.good() && REQUIRED.contains(state.type()))
+                        .count()
+                == REQUIRED.size();
     }
 
     /** @param policy of either kind, as the API server has it */
@@ -67,6 +76,7 @@ public record PolicySummary(
                         + ClusterKind.valueOf(cluster.path("kind").asText(ClusterKind.RedisCluster.name()))
                                 .uniqueName(cluster.path("name").asText()),
                 workloads,
+                status.getGateway(),
                 status.getInstances() == null ? null : status.getInstances().getSummary(),
                 entries(status),
                 Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
@@ -95,7 +105,7 @@ public record PolicySummary(
         return cache.getLoads() == null ? hits : hits + ", " + cache.getLoads() + " loads";
     }
 
-    /** Accepted and Enforced are good when they are true; the others exist only while something is amiss. */
+    /** The conditions that are not listed above exist only while something is wrong. */
     private static State state(PolicyStatus status, Condition condition) {
         String type = condition.getType();
         return new State(
@@ -106,6 +116,6 @@ public record PolicySummary(
                         .map(ConditionDetail::getMessage)
                         .findFirst()
                         .orElse(condition.getMessage()),
-                "True".equals(condition.getStatus()) && (type.equals("Accepted") || type.equals("Enforced")));
+                "True".equals(condition.getStatus()) && (REQUIRED.contains(type) || OF_GATEWAYS.contains(type)));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -14,16 +15,18 @@ import io.redtier.sidecar.http.Requests;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the sidecars of a workload do with a request, by their own rules. Immutable.
  *
  * @param workload such as Deployment shop/catalog
+ * @param host the request's host name if the workload is a rate limit service; otherwise null
  * @param limits that count it
  * @param cache null if none is for its path
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record RequestRules(String workload, List<Limit> limits, Cache cache) {
+public record RequestRules(String workload, String host, List<Limit> limits, Cache cache) {
 
     /**
      * A limit that counts the request.
@@ -43,12 +46,24 @@ public record RequestRules(String workload, List<Limit> limits, Cache cache) {
         Workload workload = document.workload();
         return new RequestRules(
                 workload.kind() + " " + workload.namespace() + "/" + workload.name(),
+                null,
                 LimitPreview.of(document, request).stream()
                         .map(RequestRules::limit)
                         .toList(),
                 CachePreview.of(document, method, target, headers)
                         .map(RequestRules::cache)
                         .orElse(null));
+    }
+
+    /** Returns these rules with only the limits of the policies whose routes match the request. */
+    RequestRules atGateway(String requestHost, Set<String> policies) {
+        return new RequestRules(
+                workload,
+                requestHost,
+                limits.stream()
+                        .filter(limit -> policies.contains(limit.policy()))
+                        .toList(),
+                null);
     }
 
     private static Limit limit(LimitPreview preview) {
@@ -58,7 +73,7 @@ public record RequestRules(String workload, List<Limit> limits, Cache cache) {
                 : policy.rate().limit() + " per "
                         + Durations.format(policy.rate().window()) + ", " + policy.algorithm();
         return new Limit(
-                preview.limit(),
+                GatewayEntry.plainLimit(preview.limit()),
                 policy.policy(),
                 rate + (policy.mode() == LimitEntry.Mode.Shadow ? ", rejects nothing (Shadow)" : ""),
                 preview.subject(),
