@@ -170,7 +170,7 @@ class RateLimitServiceMockTest {
         shop.policy("edge", "{group: gateway.networking.k8s.io, kind: HTTPRoute, name: a}", PROXY);
         assertThat(shop.condition("edge", "Accepted", "TargetNotFound")).contains("is not installed");
 
-        shop.apply(RouteObjects.HTTP_ROUTE_CRD);
+        shop.httpRouteCrd().create();
         awaitMessage(shop, "HTTPRoute a does not exist");
         shop.httpRoute("a", "a.example");
         shop.condition("edge", "Accepted", "Accepted");
@@ -181,7 +181,7 @@ class RateLimitServiceMockTest {
         world.deny(null);
         shop.condition("edge", "Accepted", "Accepted");
 
-        world.client().resource(RouteObjects.HTTP_ROUTE_CRD).delete();
+        shop.httpRouteCrd().delete();
         awaitMessage(shop, "is not installed");
         shop.document(published -> assertThat(names(published)).isEmpty());
         assertThat(shop.object(Deployment.class).get())

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -26,23 +27,14 @@ import redis.clients.jedis.Jedis;
 /** Routes, their policies and the rate limit service of one namespace. */
 record RouteObjects(PolicyWorld world, String namespace) {
 
-    /** Stands in for the CRD of Gateway API: the same names and version, without a schema. */
-    static final String HTTP_ROUTE_CRD = """
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata:
-              name: httproutes.gateway.networking.k8s.io
-              annotations: {api-approved.kubernetes.io: "unapproved, for tests only"}
-            spec:
-              group: gateway.networking.k8s.io
-              scope: Namespaced
-              names: {kind: HTTPRoute, plural: httproutes}
-              versions:
-              - name: v1
-                served: true
-                storage: true
-                schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-            """;
+    /** Returns the stand-in for the HTTPRoute CRD. */
+    Resource<CustomResourceDefinition> httpRouteCrd() {
+        return world.client()
+                .apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .load("../dev/demo/edge/httproute-crd.yaml");
+    }
 
     static String ingressRef(String name) {
         return "{group: networking.k8s.io, kind: Ingress, name: " + name + "}";
