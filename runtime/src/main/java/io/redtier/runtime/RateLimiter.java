@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,9 @@ import java.util.Set;
  * was lost is not repeated, so the request may have been counted.
  */
 public interface RateLimiter {
+    /** The request header with a ticket of {@link #issueTickets}. Checks skip the limits that the ticket is valid for. */
+    String TICKET_HEADER = "Redtier-Counted";
+
     /** Checks a request against every limit whose {@code when} it matches. Without any it is allowed. */
     Decision check(RequestAttributes request);
 
@@ -42,6 +46,17 @@ public interface RateLimiter {
      * @param meanwhile is run once, on this thread, and may use another connection to Redis. Must throw nothing
      */
     List<Decision> checkAll(List<RequestAttributes> requests, Runnable meanwhile);
+
+    /**
+     * Records in Redis that a gateway has counted these requests, for policies that also target workloads. Only the rate
+     * limit service needs this method.
+     *
+     * @return for each decision the value of {@link #TICKET_HEADER}, valid for one request within a minute, or an empty
+     *     string if no ticket is needed
+     */
+    default List<String> issueTickets(List<Decision> decisions) {
+        return Collections.nCopies(decisions.size(), "");
+    }
 
     /**
      * Checks one limit directly, whatever its {@code when} and {@code key} say.

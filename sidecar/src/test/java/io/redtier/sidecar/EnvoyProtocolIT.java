@@ -103,6 +103,8 @@ class EnvoyProtocolIT {
         assertThat(first.getOverallCode()).isEqualTo(Code.OK);
         assertThat(headers(first.getResponseHeadersToAddList()).get("RateLimit"))
                 .startsWith("\"per-ip\";r=1");
+        assertThat(headers(first.getRequestHeadersToAddList()).get("Redtier-Counted"))
+                .hasSize(32);
         assertThat(over.getOverallCode()).isEqualTo(Code.OVER_LIMIT);
         assertThat(over.getStatusesList())
                 .extracting(DescriptorStatus::getCode)

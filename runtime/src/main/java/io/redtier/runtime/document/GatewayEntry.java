@@ -43,6 +43,16 @@ public record GatewayEntry(Map<String, Policy> policies, List<RouteEntry> routes
     }
 
     /**
+     * Returns whether the rate limit service applies a limit. A check never sees the response, which concurrency limits
+     * and response costs need. Nor does it know the app's users, so it leaves limits by principal to targeted workloads.
+     */
+    public boolean appliesAtGateway(LimitEntry limit) {
+        return !limit.needsResponse()
+                && !(policy(limit.policy()).targetsWorkloads()
+                        && limit.key().stream().anyMatch(part -> part.from() == LimitEntry.KeyPart.Source.Principal));
+    }
+
+    /**
      * Returns the name of a limit in the document of a rate-limit service, where policies may use the same limit name.
      *
      * @param policy the policy's name, with or without its namespace

@@ -47,7 +47,9 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
         return operations.run(
                 () -> {
                     ActivePolicy active = limiter.active();
-                    return decide(active, LimitDecider.pending(active, limiter.matching(active, request)));
+                    return GatewayTickets.redeemAsync(
+                                    operations.calls(), active, request, limiter.matching(active, request))
+                            .thenCompose(calls -> decide(active, LimitDecider.pending(active, calls)));
                 },
                 this::release);
     }

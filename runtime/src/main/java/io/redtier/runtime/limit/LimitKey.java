@@ -25,7 +25,7 @@ final class LimitKey {
     static final String ABSENT = "-";
 
     /** Precedes the client address of a request without the claim. An escaped value has only digits after a '%'. */
-    private static final String ANONYMOUS = "%anonymous:";
+    static final String ANONYMOUS = "%anonymous:";
 
     private static final String ISSUER = "%issuer:";
 

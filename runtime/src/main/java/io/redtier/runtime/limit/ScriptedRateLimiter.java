@@ -85,7 +85,13 @@ public final class ScriptedRateLimiter implements RateLimiter {
     @Override
     public Decision check(RequestAttributes request) {
         ActivePolicy active = policies.current();
-        return meters.count(decider.decide(active, matching(active, request), Mode.COUNT));
+        List<LimitCall> calls = GatewayTickets.redeem(active, request, matching(active, request));
+        return meters.count(decider.decide(active, calls, Mode.COUNT));
+    }
+
+    @Override
+    public List<String> issueTickets(List<Decision> decisions) {
+        return GatewayTickets.issue(policies.current(), decisions);
     }
 
     @Override
@@ -110,9 +116,13 @@ public final class ScriptedRateLimiter implements RateLimiter {
     public List<Decision> checkAll(List<RequestAttributes> requests, Runnable meanwhile) {
         Once errand = new Once(meanwhile);
         ActivePolicy active = policies.current();
-        List<PendingDecision> all = new ArrayList<>(requests.size());
+        List<List<LimitCall>> matched = new ArrayList<>(requests.size());
         for (RequestAttributes request : requests) {
-            List<LimitCall> calls = matching(active, request);
+            matched.add(matching(active, request));
+        }
+        GatewayTickets.redeemAll(active, requests, matched);
+        List<PendingDecision> all = new ArrayList<>(requests.size());
+        for (List<LimitCall> calls : matched) {
             all.add(LimitDecider.pending(active, calls));
         }
         decider.decideAll(active, all, errand);

@@ -14,6 +14,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpHeaders;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -64,7 +65,9 @@ public final class Checker {
         statistics.matched(policies);
         RequestAttributes attributes;
         try {
-            attributes = attributes(request, client).onlyLimits(limit -> policies.contains(limit.policy()));
+            attributes = attributes(request, client)
+                    .onlyLimits(limit -> policies.contains(limit.policy())
+                            && active.gateway().appliesAtGateway(limit));
         } catch (IllegalArgumentException e) {
             return Future.succeededFuture(rejectMalformed(e.getMessage()));
         }
@@ -104,9 +107,12 @@ public final class Checker {
     private List<Outcome> decide(List<PendingCheck> checks) {
         List<Decision> decisions =
                 limiter.checkAll(checks.stream().map(PendingCheck::attributes).toList());
-        return decisions.stream()
-                .map(decision -> outcome(decision, Verdict.NO_TICKET))
-                .toList();
+        List<String> tickets = limiter.issueTickets(decisions);
+        List<Outcome> outcomes = new ArrayList<>(checks.size());
+        for (int i = 0; i < checks.size(); i++) {
+            outcomes.add(outcome(decisions.get(i), tickets.get(i).isEmpty() ? Verdict.NO_TICKET : tickets.get(i)));
+        }
+        return outcomes;
     }
 
     private static Outcome outcome(Decision decision, String ticket) {

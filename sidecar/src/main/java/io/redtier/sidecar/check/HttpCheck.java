@@ -2,6 +2,7 @@ package io.redtier.sidecar.check;
 
 import io.netty.handler.codec.TooLongFrameException;
 import io.redtier.runtime.GrpcRejection;
+import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -18,7 +19,6 @@ import java.util.HexFormat;
  * one event loop.
  */
 public final class HttpCheck implements Handler<HttpServerRequest> {
-    private static final CharSequence COUNTED = HttpHeaders.createOptimized("Redtier-Counted");
     private static final long LINGER_MILLIS = 5_000;
 
     private final Checker checker;
@@ -74,7 +74,7 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
         }
         verdict.headers().forEach(response::putHeader);
         if (verdict.isAllowed()) {
-            response.putHeader(COUNTED, verdict.ticket()).end();
+            response.putHeader(Forwarding.TICKET, verdict.ticket()).end();
         } else {
             response.end(prepareRejection(request, dialect, verdict.problem()));
         }

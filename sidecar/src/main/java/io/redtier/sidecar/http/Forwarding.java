@@ -1,5 +1,6 @@
 package io.redtier.sidecar.http;
 
+import io.redtier.runtime.RateLimiter;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -9,6 +10,9 @@ import io.vertx.core.http.HttpVersion;
 public final class Forwarding {
     public static final CharSequence FORWARDED_FOR = HttpHeaders.createOptimized("X-Forwarded-For");
     private static final CharSequence FORWARDED_PROTO = HttpHeaders.createOptimized("X-Forwarded-Proto");
+    /** See {@link RateLimiter#TICKET_HEADER}. */
+    public static final CharSequence TICKET = HttpHeaders.createOptimized(RateLimiter.TICKET_HEADER);
+
     private static final CharSequence PROXY_CONNECTION = HttpHeaders.createOptimized("Proxy-Connection");
 
     private Forwarding() {}
@@ -22,6 +26,8 @@ public final class Forwarding {
     public static void addForwarded(MultiMap headers, HttpServerRequest request) {
         // The sidecar answers that.
         headers.remove(HttpHeaders.EXPECT);
+        // An app that echoes headers must not reveal an unused ticket.
+        headers.remove(TICKET);
         headers.add(FORWARDED_FOR, request.remoteAddress().hostAddress());
         if (!headers.contains(FORWARDED_PROTO)) {
             headers.add(FORWARDED_PROTO, request.isSSL() ? "https" : "http");
