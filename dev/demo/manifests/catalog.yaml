@@ -36,6 +36,8 @@ spec:
             - {name: DB_MIGRATION_URL, value: "jdbc:postgresql://postgres.shop.svc:5432/shop"}
             # For reads that may be a moment old.
             - {name: DB_REPLICA_URL, value: "jdbc:postgresql://pgbouncer.shop.svc:6432/shop_replica?prepareThreshold=0"}
+            # PgBouncer's admin console, for the metrics shop_pooler_*.
+            - {name: DB_POOLER_URL, value: "jdbc:postgresql://pgbouncer.shop.svc:6432/pgbouncer"}
             # Each instance opens its part of 100 connections: the two, and one more during a roll-out.
             - {name: DB_INSTANCES, value: "3"}
             - {name: RATES_URL, value: "http://rates.shop.svc:8080"}

@@ -17,6 +17,8 @@ data:
     unix_socket_dir =
     auth_type = scram-sha-256
     auth_file = /etc/pgbouncer/userlist.txt
+    # The shop reads SHOW POOLS and SHOW STATS for its metrics.
+    stats_users = shop
     pool_mode = transaction
     # 100 for each of the two servers.
     max_client_conn = 200
@@ -89,5 +91,7 @@ spec:
             sources:
               - configMap: {name: pgbouncer}
               - secret: {name: pgbouncer-users}
+              # The certificate, if dev/demo/edge/pgbouncer-tls.ini is added to the settings.
+              - secret: {name: pgbouncer-tls, optional: true}
         - name: tmp
           emptyDir: {}

@@ -2,6 +2,7 @@ package io.redtier.sample;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
@@ -18,6 +19,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -152,11 +154,30 @@ class DatabaseIT {
         get(73).then().statusCode(200);
     }
 
+    @Test
+    void exportsTheStatisticsOfPgBouncer() throws SQLException {
+        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        try (Connection borrower = connect(url)) {
+            borrower.setAutoCommit(false);
+            borrower.createStatement().execute("SELECT 1");
+
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                assertThat(metric("shop_pooler_servers_active")).isBetween(1.0, 10.0);
+                assertThat(metric("shop_pooler_clients_active")).isGreaterThanOrEqualTo(1);
+                assertThat(metric("shop_pooler_queries_total")).isPositive();
+            });
+        }
+    }
+
     private static double repeats() {
+        return metric("shop_database_repeats_total");
+    }
+
+    private static double metric(String name) {
         return given().get("/q/metrics")
                 .asString()
                 .lines()
-                .filter(line -> line.startsWith("shop_database_repeats_total"))
+                .filter(line -> line.startsWith(name))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
     }

@@ -43,6 +43,7 @@ public final class PoolingProxy implements AutoCloseable {
                 .replaceAll("(?m)^shop = .*", "postgres = host=127.0.0.1 port=" + postgres)
                 .replaceAll("(?m)^listen_addr = .*", "listen_addr = 127.0.0.1")
                 .replaceAll("(?m)^listen_port = .*", "listen_port = " + port)
+                .replaceAll("(?m)^stats_users = .*", "stats_users = postgres")
                 .replaceAll("(?m)^auth_file = .*", "auth_file = " + proxy.folder.resolve("users"));
         Files.writeString(proxy.folder.resolve("pgbouncer.ini"), settings);
         Files.writeString(proxy.folder.resolve("users"), "\"postgres\" \"postgres\"\n");
@@ -108,6 +109,11 @@ public final class PoolingProxy implements AutoCloseable {
     /** Where the app finds its database behind it. */
     String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?prepareThreshold=0";
+    }
+
+    /** Returns the URL of the admin console. */
+    String consoleUrl() {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/pgbouncer";
     }
 
     @Override

@@ -65,6 +65,17 @@ class ProductIT {
     }
 
     @Test
+    void aCdnMayCacheOnlySuccessfulPublicResponses() {
+        String shared = "public, max-age=0, s-maxage=5";
+        get(1).header("Cache-Control", shared);
+        client().get("/api/v1/products").then().header("Cache-Control", shared);
+
+        get(999_998).statusCode(404).header("Cache-Control", "no-store");
+        client().get("/api/v1/products/recently-viewed").then().statusCode(200).header("Cache-Control", "no-store");
+        client().get("/api/v1/no-such-path").then().statusCode(404).header("Cache-Control", "no-store");
+    }
+
+    @Test
     void whatIsNotThereIsRememberedAsMissing() {
         get(999_999).statusCode(404).header("X-Cache", "miss").contentType("application/problem+json");
         get(999_999).statusCode(404).header("X-Cache", "hit").body("detail", containsString("no product 999999"));

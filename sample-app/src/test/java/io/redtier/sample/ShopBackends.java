@@ -93,6 +93,7 @@ public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
         }
         settings.put("DB_URL", proxy.url());
         settings.put("DB_MIGRATION_URL", direct);
+        settings.put("db.pooler.url", proxy.consoleUrl());
     }
 
     private void startServices(Map<String, String> settings) {

@@ -4,6 +4,7 @@ import io.redtier.runtime.Lookup;
 import io.redtier.sample.problem.InputChecks;
 import io.redtier.sample.problem.Problem;
 import io.redtier.sample.problem.ProblemException;
+import io.redtier.sample.session.PublicResponse;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -120,6 +121,7 @@ public class ProductResource {
      */
     @GET
     @Path("{id}")
+    @PublicResponse
     public Response get(@PathParam("id") String idText) {
         long id = id(idText);
         Lookup<Product> lookup = catalog.get(id);
@@ -149,6 +151,7 @@ public class ProductResource {
      * @param tag  a tag that the products have
      */
     @GET
+    @PublicResponse
     public List<Product> list(
             @QueryParam("search") String text,
             @QueryParam("tag") String tag,

@@ -4,6 +4,7 @@ import io.redtier.runtime.Lookup;
 import io.redtier.sample.problem.InputChecks;
 import io.redtier.sample.problem.Problem;
 import io.redtier.sample.problem.ProblemException;
+import io.redtier.sample.session.PublicResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -28,6 +29,7 @@ public class RateResource {
     /** How much of a currency one euro buys; {@code stale} where the service can't say anything newer. */
     @GET
     @Path("{currency}")
+    @PublicResponse
     public Response get(@Parameter(example = "USD") @PathParam("currency") String currency) {
         new InputChecks()
                 .check(
