@@ -35,6 +35,12 @@ database:
   migrationUrl: ""
   # A streaming replica for reads that can be slightly stale. If empty, the primary serves all reads.
   replicaUrl: ""
+  # PgBouncer's admin console, such as jdbc:postgresql://pgbouncer:6432/pgbouncer. The shop then exports PgBouncer's
+  # statistics as the metrics shop_pooler_*. The database user must be in stats_users.
+  poolerUrl: ""
+  # A Secret with the key ca.crt. The connections of url, replicaUrl and poolerUrl then require TLS, and verify the
+  # server's certificate and host name with this CA.
+  caSecretName: ""
   # A Secret with the keys username and password.
   secretName: postgres
 
@@ -69,11 +75,29 @@ gateway:
   name: public
   namespace: ""
   listener: ""
+  # The Gateway's HTTP listener, if `listener` is its HTTPS listener. HTTP requests are then redirected to HTTPS, and
+  # responses get the header Strict-Transport-Security.
+  redirectListener: ""
   hostnames: []
   # Networks of the gateway's pods, such as [10.1.0.0/16]. The client addresses that these pods forward are trusted.
   networks: []
   # A different Service for /api/v2, such as the Service of another release. Default: the Service of this release.
   v2Service: ""
+  # Keeps each browser on one colour during a canary, with a cookie. Traefik: uses a TraefikService. GatewayAPI: sets
+  # sessionPersistence, which needs the experimental channel of Gateway API and a gateway that implements the field.
+  stickySessions: ""
+  # A rate limit for each client address, which the gateway enforces before a request reaches the shop. After you have
+  # enabled it, connect the gateway as the notes of helm install describe.
+  edgeLimit:
+    enabled: false
+    limit: 2000
+    window: 5m
+    # The gateway's pods, such as [{namespace: traefik}].
+    pods: []
+    # Networks of the load balancers in front of the gateway.
+    trustedProxies: []
+  # Filters for every rule of the route, such as the filter that `kubectl redtier gateway` prints for Traefik.
+  filters: []
 # Networks that can access /admin. By default no client can.
 adminNetworks: []
 # A Secret with the key password. Requests to /admin must also authenticate as the user admin with this password (HTTP

@@ -43,3 +43,12 @@ twice, and the start of a canary would otherwise restart the other colour's pods
 {{- $mailers := ternary .Values.mail.replicas 0 (ne .Values.mail.host "") }}
 {{- add (mul .Values.autoscaling.maxReplicas (len .Values.colours)) $mailers | min 999 }}
 {{- end }}
+
+{{/* A JDBC URL as a YAML string, with the TLS parameters if database.caSecretName is set. Arguments: root, URL. */}}
+{{- define "shop.databaseUrl" -}}
+{{- $url := index . 1 }}
+{{- if (index . 0).Values.database.caSecretName }}
+{{- $url = printf "%s%ssslmode=verify-full&sslrootcert=/etc/shop/database/ca.crt" $url (ternary "&" "?" (contains "?" $url)) }}
+{{- end }}
+{{- quote $url }}
+{{- end }}

@@ -13,12 +13,15 @@ containers:
     image: {{ include "shop.image" . }}
     imagePullPolicy: {{ .root.Values.image.pullPolicy }}
     env:
-      - {name: DB_URL, value: {{ .root.Values.database.url | quote }}}
+      - {name: DB_URL, value: {{ include "shop.databaseUrl" (list .root .root.Values.database.url) }}}
       {{- with .root.Values.database.migrationUrl }}
       - {name: DB_MIGRATION_URL, value: {{ . | quote }}}
       {{- end }}
       {{- with .root.Values.database.replicaUrl }}
-      - {name: DB_REPLICA_URL, value: {{ . | quote }}}
+      - {name: DB_REPLICA_URL, value: {{ include "shop.databaseUrl" (list $.root .) }}}
+      {{- end }}
+      {{- with .root.Values.database.poolerUrl }}
+      - {name: DB_POOLER_URL, value: {{ include "shop.databaseUrl" (list $.root .) }}}
       {{- end }}
       - {name: DB_INSTANCES, value: {{ include "shop.instances" .root | quote }}}
       {{- with .root.Values.ratesUrl }}
@@ -36,7 +39,7 @@ containers:
         valueFrom: {fieldRef: {fieldPath: metadata.name}}
       - name: POD_NAMESPACE
         valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-      {{- with .root.Values.gateway.networks }}
+      {{- with concat (.root.Values.gateway.networks | default list) (dig "edgeLimit" "trustedProxies" list .root.Values.gateway) }}
       - {name: SHOP_TRUSTED_PROXIES, value: {{ join "," . | quote }}}
       {{- end }}
       {{- range .env }}
@@ -70,6 +73,9 @@ containers:
       - {name: tmp, mountPath: /tmp}
       - {name: redtier-policy, mountPath: /etc/redtier/policy, readOnly: true}
       - {name: redtier-binding, mountPath: /etc/redtier/binding, readOnly: true}
+      {{- if .root.Values.database.caSecretName }}
+      - {name: database-ca, mountPath: /etc/shop/database, readOnly: true}
+      {{- end }}
 volumes:
   - name: tmp
     emptyDir: {}
@@ -78,4 +84,8 @@ volumes:
     configMap: {name: httproute-{{ .root.Release.Name }}-redtier}
   - name: redtier-binding
     secret: {secretName: httproute-{{ .root.Release.Name }}-redtier-binding}
+  {{- with .root.Values.database.caSecretName }}
+  - name: database-ca
+    secret: {secretName: {{ . }}, items: [{key: ca.crt, path: ca.crt}]}
+  {{- end }}
 {{- end }}

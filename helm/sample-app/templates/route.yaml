@@ -1,9 +1,28 @@
 {{- define "shop.backends" }}
       backendRefs:
         {{- $root := . }}
+        {{- $sticky := .Values.gateway.stickySessions | default "" }}
+        {{- if eq $sticky "Traefik" }}
+        - {group: traefik.io, kind: TraefikService, name: {{ .Release.Name }}-sticky}
+        {{- else }}
         {{- range $name, $colour := include "shop.colours" . | fromYaml }}
         - {name: {{ $root.Release.Name }}-{{ $name }}, port: 8080, weight: {{ $colour.weight }}}
         {{- end }}
+        {{- end }}
+      {{- if eq $sticky "GatewayAPI" }}
+      sessionPersistence: {type: Cookie}
+      {{- end }}
+      {{- include "shop.filters" . }}
+{{- end }}
+{{- define "shop.filters" }}
+      {{- $filters := .Values.gateway.filters | default list }}
+      {{- if .Values.gateway.redirectListener }}
+      {{- $header := dict "name" "Strict-Transport-Security" "value" "max-age=31536000" }}
+      {{- $filters = append $filters (dict "type" "ResponseHeaderModifier" "responseHeaderModifier" (dict "set" (list $header))) }}
+      {{- end }}
+      {{- with $filters }}
+      filters: {{ toJson . }}
+      {{- end }}
 {{- end }}
 {{- if .Values.gateway.enabled }}
 {{- $weight := 0 }}
@@ -41,6 +60,7 @@ spec:
       {{- if .Values.gateway.v2Service }}
       backendRefs:
         - {name: {{ .Values.gateway.v2Service }}, port: 8080}
+      {{- include "shop.filters" . }}
       {{- else }}
       {{- include "shop.backends" . }}
       {{- end }}
