@@ -6,6 +6,7 @@ import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.usage.ClusterUsageStatus;
 import java.util.List;
 import lombok.Data;
 
@@ -52,6 +53,10 @@ public class ExternalRedisStatus {
                     + "WorkloadsIsolated (no workload can access the keys of another workload) and KeepsKeys (the server evicts"
                     + " no keys, so locks are safe).")
     private List<Condition> conditions;
+
+    @JsonPropertyDescription(
+            "Who uses the memory, estimated by sampling. Present while policies use this Redis and it has keys.")
+    private ClusterUsageStatus usage;
 
     @JsonPropertyDescription("The full messages of conditions whose message was truncated.")
     private List<ConditionDetail> details;

@@ -63,6 +63,10 @@ public class CachePolicySpec {
     private Boolean suspend;
 
     @JsonPropertyDescription(
+            "Whether the status names the biggest keys and the most frequently read keys. Set to false if keys contain personal data or secrets that readers of this policy must not see. Default: true.")
+    private Boolean reportTopKeys;
+
+    @JsonPropertyDescription(
             "Caches by name. The name is part of the Redis key: <keyPrefix><cache>:{<key>}. Default: none.")
     @Size(max = 64)
     @ValidationRule(

@@ -3,6 +3,8 @@ package io.redtier.crds.policy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
+import io.redtier.crds.usage.HotKey;
+import java.util.List;
 import lombok.Data;
 
 /** What one cache did lately. Every property is explained, with unit and default, by its description. */
@@ -29,6 +31,10 @@ public class CacheStatus {
             "Number of misses that waited for another caller's load in the minute before lastReported, rounded to two"
                     + " significant digits.")
     private Long stampedesAverted;
+
+    @JsonPropertyDescription(
+            "Up to five keys with the most reads in the minute before lastReported. Omitted with reportTopKeys: false.")
+    private List<HotKey> hotKeys;
 
     @JsonPropertyDescription(
             "Time when these metrics were collected (RFC 3339). They are updated at most once a minute, and only when"

@@ -6,6 +6,7 @@ import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.usage.PolicyUsageStatus;
 import java.util.List;
 import lombok.Data;
 
@@ -40,6 +41,9 @@ public class PolicyStatus {
 
     @JsonPropertyDescription("Recent metrics of the limits that were used.")
     private List<LimitStatus> limits;
+
+    @JsonPropertyDescription("The memory that the keys of this policy use on each Redis, estimated by sampling.")
+    private List<PolicyUsageStatus> usage;
 
     @JsonPropertyDescription("The last cache purge requested with the annotation redtier.io/empty on a CachePolicy.")
     private EmptiedStatus emptied;

@@ -2,12 +2,16 @@ package io.redtier.crds.rediscluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.redtier.crds.MapLists;
 import io.redtier.crds.Sizes;
+import java.util.List;
 import lombok.Data;
 
 /** How much memory Redis may use, and what it does then. Every property is explained, with unit and default, by its description. */
@@ -15,6 +19,7 @@ import lombok.Data;
 @ValidationRule(
         value = "has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)",
         message = "set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)")
+@SchemaCustomizer(value = MapLists.class, input = "budgets[namespace]")
 @Data
 public class MemorySpec {
 
@@ -36,4 +41,9 @@ public class MemorySpec {
                     + " Default: allkeys-lru.")
     @Default("allkeys-lru")
     private EvictionPolicy policy;
+
+    @JsonPropertyDescription(
+            "Memory budgets of the namespaces whose policies use this RedisCluster. While a namespace exceeds its budget, its caches store no new values; its locks, limits and queues continue. A budget is a soft limit. Default: none.")
+    @Size(max = 256)
+    private List<NamespaceBudget> budgets;
 }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.usage.ClusterUsageStatus;
 import java.util.List;
 import lombok.Data;
 
@@ -76,6 +77,10 @@ public class RedisClusterStatus {
 
     @JsonPropertyDescription("Sizing recommendation based on the load of the last week.")
     private SizingStatus sizing;
+
+    @JsonPropertyDescription(
+            "Who uses the memory, estimated by sampling. Present while policies use this Redis and it has keys or budgets.")
+    private ClusterUsageStatus usage;
 
     @JsonPropertyDescription("State of the automatic upgrade enabled by spec.maintenanceWindow.autoMinorUpgrade.")
     private UpdateStatus update;

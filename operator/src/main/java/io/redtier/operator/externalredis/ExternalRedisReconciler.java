@@ -16,16 +16,19 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
+import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.usage.LatestUsage;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -44,13 +47,15 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
     private final Observation observation;
     private final KubernetesClient client;
     private final EventRecorder events;
+    private final LatestUsage usage;
     private final Clock clock;
 
     public ExternalRedisReconciler(
-            Observation observation, KubernetesClient client, EventRecorder events, Clock clock) {
+            Observation observation, KubernetesClient client, EventRecorder events, LatestUsage usage, Clock clock) {
         this.observation = observation;
         this.client = client;
         this.events = events;
+        this.usage = usage;
         this.clock = clock;
     }
 
@@ -75,6 +80,9 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
                 users(context.getSecondaryResources(Secret.class)),
                 user -> isGone(external, user));
         ExternalRedisStatus status = ExternalStatus.of(external, look, clock.instant());
+        ClusterUsageStatus used =
+                external.getStatus() == null ? null : external.getStatus().getUsage();
+        status.setUsage(usage.report(external, Map.of(), used, clock.instant()).status());
         report(external, status, look);
         Duration again = look.obstacle().isPresent() ? RETRY : LOOK_EVERY;
         if (status.equals(external.getStatus())) {

@@ -53,7 +53,10 @@ final class CacheDecoder {
                 writeBehind(node, strategy),
                 node.has("http") ? http(node, strategy, storage) : null,
                 node.bool("suspended", false),
-                node.has("tags") ? tags(node) : null);
+                node.has("tags") ? tags(node) : null,
+                node.has("overBudget")
+                        ? new CacheEntry.OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
+                        : null);
     }
 
     private static CacheEntry.Tags tags(DocumentNode cache) {

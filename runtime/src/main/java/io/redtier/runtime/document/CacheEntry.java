@@ -27,6 +27,7 @@ import java.time.Duration;
  * @param http               which responses of the app a sidecar caches here; null: none
  * @param suspended          whether every read goes to its loader for now; changes go on removing what is stored
  * @param tags               whether values can carry tags; null: they cannot
+ * @param overBudget         present while the namespace exceeds its memory budget, so that no new values are stored
  */
 public record CacheEntry(
         String cluster,
@@ -48,7 +49,8 @@ public record CacheEntry(
         @JsonInclude(JsonInclude.Include.NON_NULL) HttpCaching http,
         // Omitted if false, so that existing documents keep their revision.
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags,
+        @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget) {
 
     /** A cache without tags. */
     public CacheEntry(
@@ -89,6 +91,7 @@ public record CacheEntry(
                 writeBehind,
                 http,
                 suspended,
+                null,
                 null);
     }
 
@@ -191,7 +194,8 @@ public record CacheEntry(
                 writeBehind,
                 responses,
                 suspended,
-                tags);
+                tags,
+                overBudget);
     }
 
     /** Returns the same cache with other settings for tags. */
@@ -215,7 +219,61 @@ public record CacheEntry(
                 writeBehind,
                 http,
                 suspended,
-                settings);
+                settings,
+                overBudget);
+    }
+
+    /**
+     * Returns the same cache while its namespace exceeds its memory budget, or after that.
+     *
+     * <p>Versions before 0.3.0 do not know {@code overBudget}, so {@code storage.maxValueSize} is lowered too. It stays
+     * with write-behind, where it would reject changes.
+     */
+    public CacheEntry withOverBudget(boolean exceeded) {
+        if (!exceeded && overBudget == null) {
+            return this;
+        }
+        long usual = usualMaxValueSize();
+        long lowered = http == null ? 1 : Math.min(usual, OverBudget.PATH_VERSION_BYTES);
+        boolean lower = exceeded && strategy != Strategy.WriteBehind;
+        return new CacheEntry(
+                cluster,
+                policy,
+                keyPrefix,
+                strategy,
+                ttl,
+                ttlJitterPercent,
+                negativeTtl,
+                refreshAhead,
+                stampedeProtection,
+                new Storage(storage.format(), lower ? lowered : usual, storage.compressAbove()),
+                nearCache,
+                readFrom,
+                onRedisFailure,
+                invalidation,
+                warmUp,
+                writeBehind,
+                http,
+                suspended,
+                tags,
+                exceeded ? new OverBudget(usual) : null);
+    }
+
+    /** Returns the {@code storage.maxValueSize} of the policy, also while the namespace exceeds its memory budget. */
+    public long usualMaxValueSize() {
+        return overBudget == null ? storage.maxValueSize() : overBudget.maxValueSize();
+    }
+
+    /**
+     * Marks a cache that stores no new values. Cached values are still served, and writes still invalidate them.
+     *
+     * @param maxValueSize the {@code storage.maxValueSize} of the policy
+     */
+    public record OverBudget(
+            @JsonSerialize(using = Sizes.Serializer.class) long maxValueSize) {
+
+        /** The sidecar invalidates responses by storing a version of their path. No response is this small. */
+        private static final long PATH_VERSION_BYTES = 192;
     }
 
     /** Returns whether values can carry tags. */

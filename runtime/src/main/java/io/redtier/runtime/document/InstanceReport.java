@@ -128,8 +128,25 @@ public record InstanceReport(
      * @param loads calls of the loader, for misses and for values that are refreshed before they expire
      * @param stampedesAverted reads that got the value that another was loading
      * @param withheld responses that were not cached since they may be for one user alone
+     * @param hotKeys the estimated reads of the most frequently read keys; a few of them
      */
-    public record CacheCounts(long hits, long misses, long loads, long stampedesAverted, long withheld) {
+    public record CacheCounts(
+            long hits,
+            long misses,
+            long loads,
+            long stampedesAverted,
+            long withheld,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> hotKeys) {
+
+        public CacheCounts {
+            hotKeys = hotKeys == null ? Map.of() : Map.copyOf(hotKeys);
+        }
+
+        /** Creates counts without hot keys. */
+        public CacheCounts(long hits, long misses, long loads, long stampedesAverted, long withheld) {
+            this(hits, misses, loads, stampedesAverted, withheld, Map.of());
+        }
+
         /** Nothing was withheld. */
         public CacheCounts(long hits, long misses, long loads, long stampedesAverted) {
             this(hits, misses, loads, stampedesAverted, 0);
@@ -137,12 +154,15 @@ public record InstanceReport(
 
         /** Both together. */
         public CacheCounts plus(CacheCounts other) {
+            Map<String, Long> keys = new HashMap<>(hotKeys);
+            other.hotKeys.forEach((key, reads) -> keys.merge(key, reads, Long::sum));
             return new CacheCounts(
                     hits + other.hits,
                     misses + other.misses,
                     loads + other.loads,
                     stampedesAverted + other.stampedesAverted,
-                    withheld + other.withheld);
+                    withheld + other.withheld,
+                    keys);
         }
     }
 

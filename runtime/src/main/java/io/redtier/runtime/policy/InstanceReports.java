@@ -28,6 +28,11 @@ public final class InstanceReports {
         untrustedProxies = source;
     }
 
+    /** Returns the counter of the keys that are read in a cache. */
+    public HotKeys hotKeys(String cache) {
+        return counts.hotKeys(cache);
+    }
+
     /** Sets the source of {@link InstanceReport#notCached}; it must not block. */
     public void notCached(Supplier<Map<String, String>> source) {
         notCached = source;

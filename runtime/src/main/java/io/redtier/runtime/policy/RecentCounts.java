@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /** Counts what the meters of a registry gained in about the last minute. Thread-safe. */
@@ -28,6 +29,7 @@ public final class RecentCounts {
     private final LongSupplier nanoTime;
     private final Deque<Snapshot> earlier = new ArrayDeque<>();
     private final RejectedKeys rejectedKeys;
+    private final Map<String, HotKeys> hotKeys = new ConcurrentHashMap<>();
 
     /**
      * @param registry has the library's meters and keeps what they count, as a {@code SimpleMeterRegistry} does
@@ -43,6 +45,11 @@ public final class RecentCounts {
     /** Counts rejected subjects. */
     public RejectedKeys rejectedKeys() {
         return rejectedKeys;
+    }
+
+    /** Returns the counter of the keys that are read in a cache. */
+    HotKeys hotKeys(String cache) {
+        return hotKeys.computeIfAbsent(cache, name -> new HotKeys(nanoTime));
     }
 
     /** By name. */
@@ -66,7 +73,8 @@ public final class RecentCounts {
                 Math.max(0, counts.misses()),
                 counts.loads(),
                 counts.stampedesAverted(),
-                counts.withheld()));
+                counts.withheld(),
+                hotKeys(name).top()));
         return caches;
     }
 

@@ -3,6 +3,7 @@ package io.redtier.operator.policy.model;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.externalredis.OwnUserNames;
 import io.redtier.operator.policy.rules.ClusterFacts;
@@ -25,6 +26,15 @@ public record ClusterObject(HasMetadata object) {
         return object instanceof ExternalRedis external
                 ? ClusterConnection.of(external)
                 : ClusterConnection.of((RedisCluster) object);
+    }
+
+    /** Returns {@code status.usage}; null if there is none. */
+    public ClusterUsageStatus usage() {
+        if (object instanceof ExternalRedis external) {
+            return external.getStatus() == null ? null : external.getStatus().getUsage();
+        }
+        RedisCluster cluster = (RedisCluster) object;
+        return cluster.getStatus() == null ? null : cluster.getStatus().getUsage();
     }
 
     /** What the user of a workload is called there. */

@@ -12,6 +12,10 @@ public interface PolicySettings {
     @WithDefault("30s")
     Duration verifyEvery();
 
+    /** The pause between two passes over the keys of a Redis that policies use; a third of this with budgets. */
+    @WithDefault("30s")
+    Duration sampleEvery();
+
     /** The pause after a first failed attempt to reach a primary; doubles with each further one. */
     @WithDefault("1s")
     Duration retryFirst();

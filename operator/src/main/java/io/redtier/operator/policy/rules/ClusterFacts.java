@@ -15,15 +15,20 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.crds.rediscluster.TlsStatus;
+import io.redtier.crds.usage.ClusterUsageStatus;
+import io.redtier.crds.usage.NamespaceUsage;
 import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
 import io.redtier.runtime.document.ClusterEntry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the rules must know of a RedisCluster or an ExternalRedis. Immutable.
@@ -39,6 +44,7 @@ import java.util.Optional;
  * @param observed whether the operator has reached it, so that a property that is null is not reported by the server
  * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
  * @param missingCommands the optional commands that it does not have
+ * @param overBudget the namespaces whose caches must store no new values
  */
 public record ClusterFacts(
         ClusterId id,
@@ -51,7 +57,8 @@ public record ClusterFacts(
         Route route,
         boolean observed,
         boolean sharded,
-        List<String> missingCommands) {
+        List<String> missingCommands,
+        Set<String> overBudget) {
 
     private static final String NO_EVICTION = "noeviction";
 
@@ -74,20 +81,49 @@ public record ClusterFacts(
             String evictionPolicy,
             boolean appendOnly,
             NamespaceAccess access) {
-        this(id, mode, replicas, tls, evictionPolicy, appendOnly, access, services(id, mode), true, false, List.of());
+        this(
+                id,
+                mode,
+                replicas,
+                tls,
+                evictionPolicy,
+                appendOnly,
+                access,
+                services(id, mode),
+                true,
+                false,
+                List.of(),
+                Set.of());
     }
 
     /** Reads them off the object; fields that the schema would have filled count as their defaults. */
     public static ClusterFacts of(RedisCluster cluster) {
         RedisClusterSpec spec = cluster.getSpec();
+        ClusterId id = ClusterId.of(cluster);
         return new ClusterFacts(
-                ClusterId.of(cluster),
+                id,
                 mode(spec.getMode()),
                 spec.getReplicas() == null ? 0 : spec.getReplicas(),
                 speaksTls(cluster),
                 evictionPolicy(spec),
                 spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly,
-                NamespaceAccess.of(spec.getAccess()));
+                NamespaceAccess.of(spec.getAccess()),
+                services(id, mode(spec.getMode())),
+                true,
+                false,
+                List.of(),
+                overBudget(cluster));
+    }
+
+    private static Set<String> overBudget(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(RedisClusterStatus::getUsage)
+                .map(ClusterUsageStatus::getNamespaces)
+                .orElse(List.of())
+                .stream()
+                .filter(namespace -> namespace.getOverBudgetSince() != null)
+                .map(NamespaceUsage::getName)
+                .collect(Collectors.toSet());
     }
 
     /** Of an ExternalRedis: what its spec says and the operator has found. */
@@ -106,7 +142,8 @@ public record ClusterFacts(
                 route(spec, found),
                 found.getServer() != null,
                 properties.sharded(),
-                properties.missingCommands());
+                properties.missingCommands(),
+                Set.of());
     }
 
     private static Route route(ExternalRedisSpec spec, ExternalRedisStatus found) {

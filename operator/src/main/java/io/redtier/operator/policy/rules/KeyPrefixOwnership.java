@@ -49,6 +49,11 @@ public final class KeyPrefixOwnership {
         return replace(workload, now);
     }
 
+    /** Returns the key prefixes that policies have, on any Redis. */
+    public synchronized Set<KeyClaim> granted() {
+        return held.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
     private Set<KeyClaim> replace(Workload workload, Set<KeyClaim> now) {
         Set<KeyClaim> released = new LinkedHashSet<>(held.getOrDefault(workload, Set.of()));
         released.forEach(claim -> holders.remove(claim, workload));

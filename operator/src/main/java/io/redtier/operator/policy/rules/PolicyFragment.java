@@ -95,7 +95,8 @@ final class PolicyFragment {
                 cache.writeBehind(),
                 null,
                 true,
-                cache.tags());
+                cache.tags(),
+                null);
     }
 
     /**

@@ -88,6 +88,11 @@ public final class PolicyIndex {
         return policies.get(id);
     }
 
+    /** Returns all policies. */
+    public synchronized List<Policy> all() {
+        return List.copyOf(policies.values());
+    }
+
     /** All that is known. */
     public synchronized Set<PolicyId> ids() {
         return Set.copyOf(policies.keySet());

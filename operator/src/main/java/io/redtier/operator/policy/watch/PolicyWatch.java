@@ -241,6 +241,11 @@ public class PolicyWatch {
         return book.ofWorkload(workload);
     }
 
+    /** Returns all policies. */
+    public List<Policy> policies() {
+        return book.all();
+    }
+
     /** The policies of any workload that claim keys which one of these claims. */
     public Collection<Policy> overlapping(Collection<Policy> policies) {
         return book.overlapping(policies);

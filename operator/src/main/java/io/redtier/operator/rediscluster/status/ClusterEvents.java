@@ -39,6 +39,7 @@ import io.redtier.operator.rediscluster.users.UserReport;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.DoubtfulValues;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.usage.Budgets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +140,7 @@ public class ClusterEvents {
                 all);
         condition(before, now, ExternalAccessCondition.TYPE, List.of(PodAdmission.REJECTED), all);
         condition(before, now, MemoryCondition.TYPE, MemoryCondition.REASONS, all);
+        condition(before, now, Budgets.EXCEEDED, List.of(Budgets.REASON), all);
         condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
         condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
         condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE), all);

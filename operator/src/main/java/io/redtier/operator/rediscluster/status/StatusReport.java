@@ -38,6 +38,8 @@ import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.usage.Budgets;
+import io.redtier.operator.usage.LatestUsage;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -58,12 +60,15 @@ public class StatusReport {
     private final ClusterEvents events;
     private final ClusterMetrics metrics;
     private final TopologyMetrics topology;
+    private final LatestUsage usage;
     private final Clock clock;
 
-    public StatusReport(ClusterEvents events, ClusterMetrics metrics, TopologyMetrics topology, Clock clock) {
+    public StatusReport(
+            ClusterEvents events, ClusterMetrics metrics, TopologyMetrics topology, LatestUsage usage, Clock clock) {
         this.events = events;
         this.metrics = metrics;
         this.topology = topology;
+        this.usage = usage;
         this.clock = clock;
     }
 
@@ -111,8 +116,15 @@ public class StatusReport {
     }
 
     private RedisClusterStatus report(RedisCluster cluster, ClusterState found, List<Step> done, StatusContext more) {
-        RedisClusterStatus status =
-                StatusBuilder.assemble(cluster, found, more.conditions(), more.doubts(), clock.instant());
+        LatestUsage.Report used = usage.report(
+                cluster,
+                Budgets.of(cluster),
+                cluster.getStatus() == null ? null : cluster.getStatus().getUsage(),
+                clock.instant());
+        List<StatusCondition> conditions = Stream.concat(more.conditions().stream(), used.condition().stream())
+                .toList();
+        RedisClusterStatus status = StatusBuilder.assemble(cluster, found, conditions, more.doubts(), clock.instant());
+        status.setUsage(used.status());
         if (more.bound()) {
             status.getBinding().setPasswordRotatedAt(more.passwordRotatedAt());
         } else {

@@ -1,0 +1,81 @@
+package io.redtier.operator.policy.usage;
+
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.crds.usage.PolicyUsageStatus;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.usage.Budgets;
+import io.redtier.operator.usage.ClusterUsage;
+import io.redtier.operator.usage.LatestUsage;
+import io.redtier.operator.usage.PolicyUsageStatuses;
+import io.redtier.runtime.document.Sizes;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Supplies the usage and the budget condition for the status of a policy. Thread-safe. */
+@ApplicationScoped
+public class PolicyUsage {
+
+    private final PolicyWatch watch;
+    private final LatestUsage latest;
+
+    public PolicyUsage(PolicyWatch watch, LatestUsage latest) {
+        this.watch = watch;
+        this.latest = latest;
+    }
+
+    /**
+     * Returns {@code status.usage}; null if the policy has no keys.
+     *
+     * @param before may be null
+     */
+    public List<PolicyUsageStatus> status(Policy policy, PolicyStatus before) {
+        List<PolicyUsageStatus> usage = policy.clusters().stream()
+                .flatMap(id -> watch.cluster(id).flatMap(cluster -> on(id, cluster, policy, before)).stream())
+                .toList();
+        return usage.isEmpty() ? null : usage;
+    }
+
+    private Optional<PolicyUsageStatus> on(ClusterId id, ClusterObject cluster, Policy policy, PolicyStatus status) {
+        Optional<PolicyUsageStatus> before =
+                Optional.ofNullable(status).map(PolicyStatus::getUsage).orElse(List.of()).stream()
+                        .filter(shown -> id.text().equals(shown.getCluster()))
+                        .findFirst();
+        // The keys of limits are all small, and their names identify clients.
+        boolean keyNames = policy.topKeys() && policy.id().kind() == PolicyKind.CACHE;
+        Optional<ClusterUsage> usage = latest.get(cluster.object());
+        if (usage.isPresent()) {
+            return PolicyUsageStatuses.of(
+                    PolicyOwners.name(policy.id()), id.text(), usage.get(), keyNames, before.orElse(null));
+        }
+        return before.filter(shown -> !latest.isExcluded(cluster.object()))
+                .map(shown -> keyNames ? shown : PolicyUsageStatuses.withoutKeyNames(shown));
+    }
+
+    /** Returns the condition of a policy whose caches store no new values. */
+    public Optional<StatusCondition> condition(Policy policy) {
+        String namespace = policy.id().namespace();
+        String budgets = policy.part().caches().values().stream()
+                .map(cache -> ClusterId.parse(cache.cluster()))
+                .distinct()
+                .sorted()
+                .flatMap(id -> watch.cluster(id).stream()
+                        .flatMap(cluster -> Budgets.exceeded(cluster.usage()).stream())
+                        .filter(exceeded -> exceeded.getName().equals(namespace))
+                        .map(exceeded -> Sizes.format(exceeded.getBudgetBytes()) + " on " + id.described()))
+                .collect(Collectors.joining(" and of "));
+        return budgets.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StatusCondition.isTrue(
+                        Budgets.EXCEEDED,
+                        Budgets.REASON,
+                        "caches store no new values: namespace " + namespace + " exceeds its memory budget of "
+                                + budgets + ". Find the cause with kubectl redtier top"));
+    }
+}

@@ -1,0 +1,224 @@
+package io.redtier.operator.policy.usage;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.operator.connection.NodeConnector;
+import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.model.PolicySettings;
+import io.redtier.operator.policy.publish.ClusterEndpoints;
+import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.Policy;
+import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.usage.Advisor;
+import io.redtier.operator.usage.ClusterSampler;
+import io.redtier.operator.usage.ClusterUsage;
+import io.redtier.operator.usage.KeyOwners;
+import io.redtier.operator.usage.LatestUsage;
+import io.redtier.operator.usage.UsageMetrics;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Schedules the sampling of every Redis that policies use, while this operator is the leader. Thread-safe. */
+@ApplicationScoped
+public class UsageMonitor {
+
+    private static final Logger LOG = Logger.getLogger(UsageMonitor.class);
+    private static final Duration TICK = Duration.ofSeconds(2);
+
+    /** Bounds the operator's CPU for sampling. Further Redis nodes wait for their turn. */
+    private static final int WORKERS = 16;
+
+    /** A Redis with budgets is sampled this many times as often. */
+    private static final int FASTER_WITH_BUDGETS = 3;
+
+    private final PolicyWatch watch;
+    private final ClusterEndpoints endpoints;
+    private final NodeConnector connector;
+    private final LatestUsage latest;
+    private final MeterRegistry registry;
+    private final PolicySettings settings;
+    private final Clock clock;
+    private Run run;
+
+    public UsageMonitor(
+            PolicyWatch watch,
+            KubernetesClient client,
+            NodeConnector connector,
+            LatestUsage latest,
+            MeterRegistry registry,
+            PolicySettings settings,
+            Clock clock) {
+        this.watch = watch;
+        this.endpoints = new ClusterEndpoints(watch, client);
+        this.connector = connector;
+        this.latest = latest;
+        this.registry = registry;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** Starts sampling, unless it has started already. */
+    public synchronized void start() {
+        if (run == null) {
+            run = new Run();
+            Future<?> unused =
+                    run.scheduler.scheduleWithFixedDelay(run::tick, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /**
+     * Stops sampling, and removes the estimates and metrics.
+     *
+     * @param end interrupts the tasks of an executor and waits for them
+     */
+    public synchronized void stop(Consumer<ExecutorService> end) {
+        if (run != null) {
+            end.accept(run.scheduler);
+            end.accept(run.workers);
+            run.close();
+            run = null;
+        }
+    }
+
+    private static ThreadFactory daemons(String name) {
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    /** The progress of one Redis. */
+    private static final class Progress {
+        private final ClusterSampler sampler;
+        private final UsageMetrics metrics;
+        private CompletableFuture<ClusterUsage> round;
+        private Instant due = Instant.MIN;
+
+        Progress(ClusterSampler sampler, UsageMetrics metrics) {
+            this.sampler = sampler;
+            this.metrics = metrics;
+        }
+    }
+
+    /** One term as the leader. Only the scheduler's thread touches its state, until it is closed. */
+    private final class Run {
+        private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(daemons("usage"));
+        private final ThreadPoolExecutor workers = new ThreadPoolExecutor(
+                WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons("usage-sampler"));
+        private final Map<String, Progress> byUid = new HashMap<>();
+
+        Run() {
+            workers.allowCoreThreadTimeOut(true);
+        }
+
+        /** Nothing may escape: the executor would not call it again. */
+        private void tick() {
+            try {
+                Map<String, SampledRedis> wanted = wanted();
+                latest.retain(wanted.keySet());
+                byUid.forEach((uid, progress) -> {
+                    if (!wanted.containsKey(uid)) {
+                        progress.metrics.clear();
+                    }
+                });
+                byUid.keySet().retainAll(wanted.keySet());
+                wanted.forEach((uid, redis) -> advance(redis, byUid.computeIfAbsent(uid, any -> begin(redis.id()))));
+            } catch (RuntimeException e) {
+                LOG.warn("Cannot schedule the sampling of Redis keys; will retry", e);
+            }
+        }
+
+        private Progress begin(ClusterId id) {
+            return new Progress(
+                    new ClusterSampler(connector, clock), new UsageMetrics(registry, id.namespace(), id.name()));
+        }
+
+        private Map<String, SampledRedis> wanted() {
+            Map<ClusterId, List<Policy>> policies = new HashMap<>();
+            for (Policy policy : watch.policies()) {
+                policy.clusters().forEach(id -> policies.computeIfAbsent(id, any -> new ArrayList<>())
+                        .add(policy));
+            }
+            Map<String, SampledRedis> wanted = new HashMap<>();
+            policies.forEach((id, users) -> watch.cluster(id)
+                    .map(cluster -> SampledRedis.of(cluster, users, watch))
+                    .filter(SampledRedis::isWanted)
+                    .ifPresent(redis -> wanted.put(redis.object().getMetadata().getUid(), redis)));
+            return wanted;
+        }
+
+        private void advance(SampledRedis redis, Progress progress) {
+            if (progress.round != null && progress.round.isDone()) {
+                finish(redis, progress);
+            }
+            if (progress.round == null && !clock.instant().isBefore(progress.due)) {
+                KeyOwners owners = PolicyOwners.on(
+                        redis.id(), redis.policies(), watch.keyOwnership().granted());
+                // In a worker, because finding the endpoint may call the API server.
+                progress.round = CompletableFuture.supplyAsync(() -> endpoint(redis), workers)
+                        .thenCompose(endpoint -> endpoint == null
+                                ? CompletableFuture.completedFuture(null)
+                                : progress.sampler.round(
+                                        SampledRedis.primaries(endpoint), owners, redis.keysPerSecond(), workers));
+            }
+        }
+
+        private ClusterEndpoint endpoint(SampledRedis redis) {
+            return endpoints.find(List.of(redis.id())).endpoints().get(redis.id());
+        }
+
+        private void finish(SampledRedis redis, Progress progress) {
+            HasMetadata cluster = redis.object();
+            Duration pause = settings.sampleEvery().dividedBy(redis.hasBudgets() ? FASTER_WITH_BUDGETS : 1);
+            try {
+                ClusterUsage usage = progress.round.join();
+                if (usage != null) {
+                    boolean advised = latest.get(cluster)
+                            .filter(earlier -> !earlier.advice().isEmpty())
+                            .isPresent();
+                    latest.put(cluster, usage.withAdvice(Advisor.advise(usage, redis.caches(watch), advised)));
+                    pause = progress.sampler.isInPass() ? Duration.ZERO : pause;
+                }
+            } catch (CompletionException e) {
+                // The conditions of the Redis say why it is unavailable.
+                Logger.Level level = e.getCause() instanceof JedisException ? Logger.Level.DEBUG : Logger.Level.WARN;
+                LOG.logf(
+                        level,
+                        "Cannot sample the keys of %s; will retry: %s",
+                        redis.id().described(),
+                        e.getCause());
+            } finally {
+                progress.round = null;
+                progress.due = clock.instant().plus(pause);
+            }
+            progress.metrics.update(latest.get(cluster), new ClusterObject(cluster).usage());
+        }
+
+        private void close() {
+            byUid.values().forEach(progress -> progress.metrics.clear());
+            latest.clear();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Samples each Redis that policies use, and shows the estimates and budgets in the statuses of the policies. */
+package io.redtier.operator.policy.usage;

@@ -1,0 +1,122 @@
+package io.redtier.operator.usage;
+
+import io.redtier.crds.usage.BigKey;
+import io.redtier.crds.usage.PartUsage;
+import io.redtier.crds.usage.PolicyUsageStatus;
+import io.redtier.crds.usage.UsageAdvice;
+import io.redtier.operator.usage.Owner.PolicyName;
+import io.redtier.operator.usage.StatusNoise.Shown;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the entries of {@code status.usage} of a policy. Pure. */
+public final class PolicyUsageStatuses {
+
+    /** Among keys of similar size, the biggest ones are different in every pass. */
+    private static final Duration KEY_NAMES_DELAY = Duration.ofMinutes(10);
+
+    private static final long NOTABLE_KEY_BYTES = 16 << 10;
+
+    private PolicyUsageStatuses() {}
+
+    /**
+     * Returns the entry for one Redis: {@code before} if the estimates differ only by noise, empty if the policy has no
+     * keys there.
+     *
+     * @param keyNames whether the status may name keys
+     * @param before may be null
+     */
+    public static Optional<PolicyUsageStatus> of(
+            PolicyName policy, String cluster, ClusterUsage usage, boolean keyNames, PolicyUsageStatus before) {
+        List<Owner> owners = usage.owners().keySet().stream()
+                .filter(owner -> policy.equals(owner.policy()))
+                .sorted(Comparator.comparingLong(
+                                (Owner owner) -> -usage.of(owner).bytes())
+                        .thenComparing(Owner::part)
+                        .thenComparing(Owner::name))
+                .toList();
+        Amount total = owners.stream().map(usage::of).reduce(Amount.ZERO, Amount::plus);
+        PolicyUsageStatus status = new PolicyUsageStatus();
+        status.setCluster(cluster);
+        status.setKeys(total.keys());
+        status.setMemoryBytes(usage.isSized() ? total.bytes() : null);
+        status.setParts(owners.stream().map(owner -> part(owner, usage)).toList());
+        List<SizedKey> biggest = usage.biggest().getOrDefault(policy, List.of());
+        if (keyNames && !biggest.isEmpty()) {
+            status.setBiggestKeys(
+                    biggest.stream().map(PolicyUsageStatuses::bigKey).toList());
+        }
+        List<UsageAdvice> advice = usage.advice().stream()
+                .filter(one -> policy.source().equals(one.getPolicy())
+                        && owners.contains(new Owner(policy, Owner.Part.Cache, one.getCache())))
+                .toList();
+        status.setAdvice(advice.isEmpty() ? null : advice);
+        status.setLastSampled(usage.sampledAt().truncatedTo(ChronoUnit.SECONDS).toString());
+        if (before != null && !changed(before, status, usage)) {
+            return Optional.of(keyNames ? before : withoutKeyNames(before));
+        }
+        return owners.isEmpty() ? Optional.empty() : Optional.of(status);
+    }
+
+    /** Returns a copy without the biggest keys. */
+    public static PolicyUsageStatus withoutKeyNames(PolicyUsageStatus status) {
+        PolicyUsageStatus copy = new PolicyUsageStatus();
+        copy.setCluster(status.getCluster());
+        copy.setKeys(status.getKeys());
+        copy.setMemoryBytes(status.getMemoryBytes());
+        copy.setParts(status.getParts());
+        copy.setAdvice(status.getAdvice());
+        copy.setLastSampled(status.getLastSampled());
+        return copy;
+    }
+
+    private static PartUsage part(Owner owner, ClusterUsage usage) {
+        Amount amount = usage.of(owner);
+        PartUsage part = new PartUsage();
+        part.setKind(owner.part().name());
+        part.setName(owner.name().isEmpty() ? null : owner.name());
+        part.setKeys(amount.keys());
+        part.setMemoryBytes(usage.isSized() ? amount.bytes() : null);
+        part.setKeysWithoutTtl(amount.keysWithoutTtl());
+        return part;
+    }
+
+    private static BigKey bigKey(SizedKey key) {
+        BigKey shown = new BigKey();
+        shown.setKey(key.name());
+        shown.setMemoryBytes(key.bytes());
+        return shown;
+    }
+
+    private static boolean changed(PolicyUsageStatus before, PolicyUsageStatus status, ClusterUsage usage) {
+        return !StatusNoise.isSameAdvice(before.getAdvice(), status.getAdvice())
+                || StatusNoise.changed(amounts(before), amounts(status), before.getLastSampled(), usage)
+                || (before.getBiggestKeys() == null && status.getBiggestKeys() != null)
+                || StatusNoise.differ(biggestBytes(before), biggestBytes(status), NOTABLE_KEY_BYTES)
+                || (!Objects.equals(before.getBiggestKeys(), status.getBiggestKeys())
+                        && StatusNoise.isOlder(before.getLastSampled(), KEY_NAMES_DELAY, usage));
+    }
+
+    private static Long biggestBytes(PolicyUsageStatus status) {
+        return status.getBiggestKeys() == null || status.getBiggestKeys().isEmpty()
+                ? null
+                : status.getBiggestKeys().get(0).getMemoryBytes();
+    }
+
+    private static Map<String, Shown> amounts(PolicyUsageStatus status) {
+        Map<String, Shown> amounts = new HashMap<>();
+        Stream.ofNullable(status.getParts()).flatMap(List::stream).forEach(part -> {
+            String name = part.getKind() + " " + part.getName();
+            amounts.put(name, new Shown(part.getKeys(), part.getMemoryBytes()));
+            amounts.put(name + " without TTL", new Shown(part.getKeysWithoutTtl(), null));
+        });
+        return amounts;
+    }
+}
