@@ -449,6 +449,99 @@ spec:
                 description: Whether the endpoint is a proxy that requires all keys
                   of a script to be in one hash slot.
                 type: boolean
+              usage:
+                description: Who uses the memory, estimated by sampling. Present while
+                  policies use this Redis and it has keys.
+                properties:
+                  advice:
+                    description: How to free memory. Present while a primary uses
+                      more than 90% of maxmemory.
+                    items:
+                      properties:
+                        action:
+                          description: What to change.
+                          type: string
+                        cache:
+                          description: The cache to shorten or shrink. Absent if the
+                            advice is not about a cache.
+                          type: string
+                        finding:
+                          description: The share of the memory and of the hits that
+                            the advice is based on.
+                          type: string
+                        policy:
+                          description: The CachePolicy to change, as namespace/name.
+                            Absent if the advice is not about a cache.
+                          type: string
+                      type: object
+                    type: array
+                  lastSampled:
+                    description: Time of the sample that these estimates come from
+                      (RFC 3339). They are updated only when they change noticeably.
+                    type: string
+                  maxBytes:
+                    description: Sum of maxmemory of the primaries, in bytes. Absent
+                      if there is no limit.
+                    type: integer
+                  namespaces:
+                    description: The 50 namespaces that use the most memory, and all
+                      namespaces that have a budget.
+                    items:
+                      properties:
+                        budgetBytes:
+                          description: The memory budget of the namespace, in bytes.
+                            Absent if the namespace has no budget.
+                          type: integer
+                        keys:
+                          description: Estimated number of keys.
+                          type: integer
+                        memoryBytes:
+                          description: Estimated memory of the keys, in bytes. Absent
+                            if the server does not allow MEMORY USAGE.
+                          type: integer
+                        name:
+                          description: Name of the namespace.
+                          type: string
+                        overBudgetSince:
+                          description: Time since which the caches of the namespace
+                            store no new values (RFC 3339). Absent while they do.
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    type: array
+                  problem:
+                    description: Why estimates are missing, for example because the
+                      server does not allow SCAN or MEMORY USAGE.
+                    type: string
+                  unowned:
+                    description: Keys that belong to no policy.
+                    properties:
+                      keys:
+                        description: Estimated number of keys.
+                        type: integer
+                      memoryBytes:
+                        description: Estimated memory of the keys, in bytes. Absent
+                          if the server does not allow MEMORY USAGE.
+                        type: integer
+                    type: object
+                  usedBytes:
+                    description: Memory that the primaries use, in bytes, including
+                      buffers and other overhead.
+                    type: integer
+                  withoutTtl:
+                    description: Keys that have no TTL, whether or not they belong
+                      to a policy.
+                    properties:
+                      keys:
+                        description: Estimated number of keys.
+                        type: integer
+                      memoryBytes:
+                        description: Estimated memory of the keys, in bytes. Absent
+                          if the server does not allow MEMORY USAGE.
+                        type: integer
+                    type: object
+                type: object
               workloadLogins:
                 description: 'How workloads authenticate. Own: each workload has a
                   dedicated ACL user that can access only its keys. Shared: all workloads

@@ -160,6 +160,20 @@ tests:
           - {labels: '{alertname="RedtierPolicyNotEnforced", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedtierSidecarMissing", namespace="bad", rediscluster="shop"}', value: 1}
 
+  - name: a namespace exceeds its budget twice
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redtier_namespace_over_budget{namespace="bad", rediscluster_namespace="platform", rediscluster="shared", pod="a"}', values: '0x9 1x4 0x4 1x4 0x35'}
+      - {series: 'redtier_namespace_over_budget{namespace="good", rediscluster_namespace="platform", rediscluster="shared", pod="a"}', values: '0x60'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS)', eval_time: 9m, exp_samples: []}
+      - expr: count by (alertname, alertstate, namespace, rediscluster) (ALERTS)
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="RedtierNamespaceOverBudget", alertstate="firing", namespace="bad", rediscluster="shared"}', value: 1}
+      - {expr: 'count(ALERTS)', eval_time: 40m, exp_samples: []}
+
   - name: failovers that nobody has planned
     interval: 1m
     input_series:

@@ -841,6 +841,11 @@ spec:
                     + ''; use at most 63 lower-case letters, digits and \''-\'', for
                     example mail'''
                   rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
+              reportTopKeys:
+                description: 'Whether the status names the biggest keys and the most
+                  frequently read keys. Set to false if keys contain personal data
+                  or secrets that readers of this policy must not see. Default: true.'
+                type: boolean
               suspend:
                 description: 'Set to true to disable the caches of this policy without
                   restarting any pod. Every read then goes to the loader, or to the
@@ -987,6 +992,24 @@ spec:
                       description: Hits as a percentage of all reads in the minute
                         before lastReported, across all live instances.
                       type: integer
+                    hotKeys:
+                      description: 'Up to five keys with the most reads in the minute
+                        before lastReported. Omitted with reportTopKeys: false.'
+                      items:
+                        properties:
+                          key:
+                            description: The cache key without its prefix, truncated
+                              to 128 characters. Control characters are written as
+                              hexadecimal escapes.
+                            type: string
+                          reads:
+                            description: Estimated number of reads in the minute before
+                              lastReported, rounded to two significant digits.
+                            type: integer
+                        required:
+                        - key
+                        type: object
+                      type: array
                     lastReported:
                       description: Time when these metrics were collected (RFC 3339).
                         They are updated at most once a minute, and only when they
@@ -1239,6 +1262,98 @@ spec:
                   current version of this policy. If the policy selects several workloads,
                   this is the revision for the first workload by name.
                 type: string
+              usage:
+                description: The memory that the keys of this policy use on each Redis,
+                  estimated by sampling.
+                items:
+                  properties:
+                    advice:
+                      description: Which caches of this policy to shorten or shrink.
+                        Present while a primary uses more than 90% of maxmemory.
+                      items:
+                        properties:
+                          action:
+                            description: What to change.
+                            type: string
+                          cache:
+                            description: The cache to shorten or shrink. Absent if
+                              the advice is not about a cache.
+                            type: string
+                          finding:
+                            description: The share of the memory and of the hits that
+                              the advice is based on.
+                            type: string
+                          policy:
+                            description: The CachePolicy to change, as namespace/name.
+                              Absent if the advice is not about a cache.
+                            type: string
+                        type: object
+                      type: array
+                    biggestKeys:
+                      description: 'Up to five of the biggest keys of a CachePolicy.
+                        Omitted with reportTopKeys: false.'
+                      items:
+                        properties:
+                          key:
+                            description: The Redis key, truncated to 128 characters.
+                              Control characters and bytes that are not UTF-8 are
+                              written as hexadecimal escapes.
+                            type: string
+                          memoryBytes:
+                            description: Memory of the key when it was sampled, in
+                              bytes.
+                            type: integer
+                        required:
+                        - key
+                        type: object
+                      type: array
+                    cluster:
+                      description: The RedisCluster as namespace/name, or the ExternalRedis
+                        as namespace/externalredis.name.
+                      type: string
+                    keys:
+                      description: Estimated number of keys.
+                      type: integer
+                    lastSampled:
+                      description: Time of the sample that these estimates come from
+                        (RFC 3339). They are updated only when they change noticeably.
+                      type: string
+                    memoryBytes:
+                      description: Estimated memory of the keys, in bytes. Absent
+                        if the server does not allow MEMORY USAGE.
+                      type: integer
+                    parts:
+                      description: The caches, locks, queues and limits that have
+                        keys, largest first.
+                      items:
+                        properties:
+                          keys:
+                            description: Estimated number of keys.
+                            type: integer
+                          keysWithoutTtl:
+                            description: Estimated number of keys that have no TTL.
+                            type: integer
+                          kind:
+                            description: Cache, WriteBehind (pending changes of a
+                              cache), Lock, Queue, Limit, or Other (any other key
+                              with the prefix of the policy).
+                            type: string
+                          memoryBytes:
+                            description: Estimated memory of the keys, in bytes. Absent
+                              if the server does not allow MEMORY USAGE.
+                            type: integer
+                          name:
+                            description: Name of the cache, lock, queue or limit.
+                              Absent for Other.
+                            type: string
+                        required:
+                        - kind
+                        type: object
+                      type: array
+                  required:
+                  - cluster
+                  type: object
+                type: array
             type: object
         required:
         - spec

@@ -1151,6 +1151,34 @@ spec:
               memory:
                 description: The memory limit for data and the eviction policy.
                 properties:
+                  budgets:
+                    description: 'Memory budgets of the namespaces whose policies
+                      use this RedisCluster. While a namespace exceeds its budget,
+                      its caches store no new values; its locks, limits and queues
+                      continue. A budget is a soft limit. Default: none.'
+                    items:
+                      properties:
+                        maxMemory:
+                          description: Memory that the keys of all policies of the
+                            namespace can use, summed over all shards, such as 256Mi
+                            or 1.5Gi. The units are Mi, Gi, Ti, M, G and T.
+                          maxLength: 12
+                          pattern: ^([1-9][0-9]{0,5}([.][0-9]{1,3})?|0[.][1-9][0-9]{0,2})(Mi?|Gi?|Ti?)$
+                          type: string
+                        namespace:
+                          description: Name of the namespace.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                      required:
+                      - maxMemory
+                      - namespace
+                      type: object
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - namespace
+                    x-kubernetes-list-type: map
                   maxMemory:
                     anyOf:
                     - type: integer
@@ -2551,6 +2579,99 @@ spec:
                     description: The version that runs instead of spec.version, as
                       long as spec.version equals the field from.
                     type: string
+                type: object
+              usage:
+                description: Who uses the memory, estimated by sampling. Present while
+                  policies use this Redis and it has keys or budgets.
+                properties:
+                  advice:
+                    description: How to free memory. Present while a primary uses
+                      more than 90% of maxmemory.
+                    items:
+                      properties:
+                        action:
+                          description: What to change.
+                          type: string
+                        cache:
+                          description: The cache to shorten or shrink. Absent if the
+                            advice is not about a cache.
+                          type: string
+                        finding:
+                          description: The share of the memory and of the hits that
+                            the advice is based on.
+                          type: string
+                        policy:
+                          description: The CachePolicy to change, as namespace/name.
+                            Absent if the advice is not about a cache.
+                          type: string
+                      type: object
+                    type: array
+                  lastSampled:
+                    description: Time of the sample that these estimates come from
+                      (RFC 3339). They are updated only when they change noticeably.
+                    type: string
+                  maxBytes:
+                    description: Sum of maxmemory of the primaries, in bytes. Absent
+                      if there is no limit.
+                    type: integer
+                  namespaces:
+                    description: The 50 namespaces that use the most memory, and all
+                      namespaces that have a budget.
+                    items:
+                      properties:
+                        budgetBytes:
+                          description: The memory budget of the namespace, in bytes.
+                            Absent if the namespace has no budget.
+                          type: integer
+                        keys:
+                          description: Estimated number of keys.
+                          type: integer
+                        memoryBytes:
+                          description: Estimated memory of the keys, in bytes. Absent
+                            if the server does not allow MEMORY USAGE.
+                          type: integer
+                        name:
+                          description: Name of the namespace.
+                          type: string
+                        overBudgetSince:
+                          description: Time since which the caches of the namespace
+                            store no new values (RFC 3339). Absent while they do.
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    type: array
+                  problem:
+                    description: Why estimates are missing, for example because the
+                      server does not allow SCAN or MEMORY USAGE.
+                    type: string
+                  unowned:
+                    description: Keys that belong to no policy.
+                    properties:
+                      keys:
+                        description: Estimated number of keys.
+                        type: integer
+                      memoryBytes:
+                        description: Estimated memory of the keys, in bytes. Absent
+                          if the server does not allow MEMORY USAGE.
+                        type: integer
+                    type: object
+                  usedBytes:
+                    description: Memory that the primaries use, in bytes, including
+                      buffers and other overhead.
+                    type: integer
+                  withoutTtl:
+                    description: Keys that have no TTL, whether or not they belong
+                      to a policy.
+                    properties:
+                      keys:
+                        description: Estimated number of keys.
+                        type: integer
+                      memoryBytes:
+                        description: Estimated memory of the keys, in bytes. Absent
+                          if the server does not allow MEMORY USAGE.
+                        type: integer
+                    type: object
                 type: object
               version:
                 description: Redis version that the primary runs.

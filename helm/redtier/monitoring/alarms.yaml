@@ -201,6 +201,14 @@ groups:
           summary: Rate limits cannot reach Redis
           description: Pod {{ $labels.pod }} in namespace {{ $labels.namespace }} cannot reach the RedisCluster that stores its rate limit counters. Each limit follows its onRedisFailure setting, which allows all requests by default.
           runbook_url: docs/runbooks.md#redtierlimitsfailingopen
+      - alert: RedtierNamespaceOverBudget
+        # A namespace that keeps writing alternates between both states, which should be one alert.
+        expr: max by (namespace, rediscluster_namespace, rediscluster) (max_over_time(redtier_namespace_over_budget[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A namespace exceeds its memory budget
+          description: Namespace {{ $labels.namespace }} exceeded its memory budget on RedisCluster {{ $labels.rediscluster_namespace }}/{{ $labels.rediscluster }} in the last 10 minutes. While it does, its caches store no new values, and every miss goes to the origin.
+          runbook_url: docs/runbooks.md#redtiernamespaceoverbudget
       - alert: RedtierOperatorNotActing
         expr: absent(redtier_operator_acting == 1)
         for: 5m
