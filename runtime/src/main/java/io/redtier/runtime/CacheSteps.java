@@ -101,6 +101,9 @@ public interface CacheSteps<T> {
      */
     Found<T> findLatest(String key);
 
+    /** Counts a request for a key, whatever its outcome, so that the hottest keys can be reported. */
+    default void requested(String key) {}
+
     /** Counts what was found as a hit. */
     void used(Found<T> found);
 

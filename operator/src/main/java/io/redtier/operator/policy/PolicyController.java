@@ -9,6 +9,7 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
+import io.redtier.operator.policy.usage.UsageMonitor;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -22,18 +23,21 @@ public class PolicyController {
     private final OrphanedUsers orphanedUsers;
     private final PolicyRemoval policyRemoval;
     private final PolicyProblemMetrics problems;
+    private final UsageMonitor usage;
 
     public PolicyController(
             PolicyReconciliation reconciliation,
             PolicyWatch watch,
             OrphanedUsers orphanedUsers,
             PolicyRemoval policyRemoval,
-            PolicyProblemMetrics problems) {
+            PolicyProblemMetrics problems,
+            UsageMonitor usage) {
         this.reconciliation = reconciliation;
         this.watch = watch;
         this.orphanedUsers = orphanedUsers;
         this.policyRemoval = policyRemoval;
         this.problems = problems;
+        this.usage = usage;
     }
 
     /**
@@ -87,11 +91,13 @@ public class PolicyController {
             watch.start();
             policyRemoval.lookBack();
             orphanedUsers.start();
+            usage.start();
         }
 
         @Override
         public void stop() {
             super.stop();
+            usage.stop(BackgroundTasks::end);
             orphanedUsers.stop();
             policyRemoval.stop();
             watch.stop();

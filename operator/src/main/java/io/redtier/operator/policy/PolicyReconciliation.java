@@ -21,10 +21,12 @@ import io.redtier.operator.policy.status.PolicyWarnings;
 import io.redtier.operator.policy.status.SidecarWarnings;
 import io.redtier.operator.policy.status.UncachedValues;
 import io.redtier.operator.policy.status.WithheldResponses;
+import io.redtier.operator.policy.usage.PolicyUsage;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -50,6 +52,7 @@ public class PolicyReconciliation {
     private final CachePurge emptying;
     private final SuspendedCaches suspended;
     private final RateLimitServices services;
+    private final PolicyUsage usage;
     private final PolicySettings settings;
     private final Clock clock;
 
@@ -61,6 +64,7 @@ public class PolicyReconciliation {
             CachePurge emptying,
             SuspendedCaches suspended,
             RateLimitServices services,
+            PolicyUsage usage,
             PolicySettings settings,
             Clock clock) {
         this.watch = watch;
@@ -70,6 +74,7 @@ public class PolicyReconciliation {
         this.emptying = emptying;
         this.suspended = suspended;
         this.services = services;
+        this.usage = usage;
         this.settings = settings;
         this.clock = clock;
     }
@@ -134,6 +139,7 @@ public class PolicyReconciliation {
         PolicyWarnings.TYPES.forEach(type -> reportNew(type, object, before, status));
         reportNew(WithheldResponses.RESPONSES_NOT_CACHED, object, before, status);
         reportNew(UncachedValues.VALUES_NOT_CACHED, object, before, status);
+        reportNew(Budgets.EXCEEDED, object, before, status);
         reportNew(CachePurge.NOT_EMPTIED, object, before, status);
         if (emptied.isNew()) {
             reporter.emptied(object, emptied.emptied());
@@ -150,8 +156,10 @@ public class PolicyReconciliation {
 
     private void show(CachePurge.Outcome emptied, Policy policy, PolicyStatus before, PolicyStatus status) {
         status.setEmptied(emptied.emptied());
-        List<StatusCondition> more = Stream.concat(
-                        emptied.trouble().stream(), SuspendedCaches.resuming(policy, before, status).stream())
+        status.setUsage(usage.status(policy, before));
+        List<StatusCondition> more = Stream.of(
+                        emptied.trouble(), SuspendedCaches.resuming(policy, before, status), usage.condition(policy))
+                .flatMap(Optional::stream)
                 .toList();
         status.setConditions(joined(
                 status.getConditions(),

@@ -20,6 +20,8 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.connection.NodeConnector;
+import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.instances.InstanceReports;
 import io.redtier.operator.policy.model.PublishResult;
@@ -30,10 +32,13 @@ import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
 import io.redtier.operator.policy.status.PolicyReporter;
+import io.redtier.operator.policy.usage.PolicyUsage;
+import io.redtier.operator.policy.usage.UsageMonitor;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.usage.LatestUsage;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -134,8 +139,26 @@ public final class PolicyWorld implements AutoCloseable {
                     }
                 };
         InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), clock);
+        LatestUsage usage = new LatestUsage();
+        UsageMonitor monitor = new UsageMonitor(
+                watch,
+                kubernetes,
+                new NodeConnector(settings.operator(), Fence.open()),
+                usage,
+                metrics,
+                settings.policy(),
+                clock);
         PolicyReconciliation control = new PolicyReconciliation(
-                watch, publisher, reports, reporter, emptying, suspended, services, settings.policy(), clock);
+                watch,
+                publisher,
+                reports,
+                reporter,
+                emptying,
+                suspended,
+                services,
+                new PolicyUsage(watch, usage),
+                settings.policy(),
+                clock);
         OrphanedUsers orphanedUsers =
                 new OrphanedUsers(watch, publisher, kubernetes, documents, reporter, settings.policy(), clock);
         PolicyRemoval policyRemoval =
@@ -145,8 +168,8 @@ public final class PolicyWorld implements AutoCloseable {
                 .withKubernetesClient(kubernetes)
                 .checkingCRDAndValidateLocalModel(false)
                 .withCloseClientOnStop(false));
-        PolicyController controller =
-                new PolicyController(control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics));
+        PolicyController controller = new PolicyController(
+                control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics), monitor);
         started.register(new CachePolicyReconciler(controller));
         started.register(new RateLimitPolicyReconciler(controller));
         started.start();

@@ -19,6 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             StatusCommand.class,
             ExplainCommand.class,
+            TopCommand.class,
             SlowlogCommand.class,
             FailoverCommand.class,
             RestartCommand.class,

@@ -28,6 +28,8 @@ public final class Redaction {
             "args",
             "command",
             "topKeys",
+            "hotKeys",
+            "biggestKeys",
             "data",
             "stringData",
             "binaryData");

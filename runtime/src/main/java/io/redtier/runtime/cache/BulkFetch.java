@@ -71,8 +71,7 @@ final class BulkFetch {
     private void hashes(List<Integer> indexes) {
         int from = 0;
         while (from < indexes.size()) {
-            int atOnce =
-                    snapshot.batchSizer().wholeKeys(snapshot.policy().storage().maxValueSize());
+            int atOnce = snapshot.batchSizer().wholeKeys(snapshot.policy().usualMaxValueSize());
             List<Integer> some = indexes.subList(from, Math.min(indexes.size(), from + atOnce));
             List<List<byte[]>> entries = EntryReads.readAll(snapshot.redis(), from(), keysAt(some), true);
             for (int i = 0; i < entries.size(); i++) {

@@ -78,6 +78,8 @@ final class CacheMeters {
         /** A loaded value was not stored, since the key was invalidated meanwhile or the lease had expired. */
         DISCARDED,
         TOO_LARGE,
+        /** A value was not stored, because the namespace exceeds its memory budget. */
+        OVER_BUDGET,
         /** A value was not stored, because it would have come back altered. */
         UNSTORABLE,
         /** A call bypassed the cache, because other instances could not recognize its key. */

@@ -12,6 +12,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.json.JsonFailures;
 import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.policy.ActivePolicy;
+import io.redtier.runtime.policy.HotKeys;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.tag.EntryTags;
 import io.redtier.runtime.tag.TagLogs;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param redis       the connection of its cluster
  * @param codec       writes and reads values
  * @param meters      where calls are counted
+ * @param hotKeys     counts the keys that are read
  * @param generations the current generation of the cache
  * @param tagging     gives values their tags, and checks them
  * @param near        the near cache; null if the policy has none
@@ -52,6 +54,7 @@ record CacheSnapshot<T>(
         RedisConnection redis,
         EntryCodec<T> codec,
         CacheMeters meters,
+        HotKeys hotKeys,
         Generations generations,
         Tagging<T> tagging,
         NearCache<T> near,
@@ -89,6 +92,7 @@ record CacheSnapshot<T>(
                 redis,
                 codec,
                 meters,
+                hotKeys,
                 generations,
                 tagging.and(tagger),
                 near,
@@ -150,7 +154,9 @@ record CacheSnapshot<T>(
     }
 
     boolean isExclusive() {
-        return policy.stampedeProtection().mode() == CacheEntry.StampedeProtection.Mode.Lock;
+        // Nobody should wait for a value that will not be stored.
+        return policy.overBudget() == null
+                && policy.stampedeProtection().mode() == CacheEntry.StampedeProtection.Mode.Lock;
     }
 
     /**
@@ -193,7 +199,14 @@ record CacheSnapshot<T>(
     }
 
     private boolean isUnwanted(T value) {
-        return codec.isAbsence(value) && policy.negativeTtl() == null;
+        if (codec.isAbsence(value) && policy.negativeTtl() == null) {
+            return true;
+        }
+        if (policy.overBudget() != null) {
+            meters.count(Event.OVER_BUDGET);
+            return true;
+        }
+        return false;
     }
 
     /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
@@ -236,7 +249,7 @@ record CacheSnapshot<T>(
             }
             if (!codec.isAbsence(value)
                     && size(parts) - (timed || tags != null ? EntryMetadata.LENGTH : 0) - TaggedFormat.length(tags)
-                            > policy.storage().maxValueSize()) {
+                            > policy.usualMaxValueSize()) {
                 meters.count(Event.TOO_LARGE);
                 return null;
             }
@@ -291,8 +304,9 @@ record CacheSnapshot<T>(
         return entry == null || tagging.isCurrent(entry.tags()) ? entry : null;
     }
 
-    /** As {@link #nearEntry}, counted. */
+    /** As {@link #nearEntry}, counted. Every read begins with this. */
     Lookup<T> nearHit(String key) {
+        hotKeys.read(key);
         NearCache.Entry<T> entry = nearEntry(key);
         if (entry == null) {
             return null;

@@ -115,6 +115,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 redis,
                 codec,
                 meters,
+                policies.reports().hotKeys(name),
                 generations,
                 new Tagging<>(tagLog, null),
                 near,

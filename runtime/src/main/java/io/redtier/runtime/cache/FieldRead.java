@@ -45,6 +45,7 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
         if (head == null || !snapshot.accepts(store, head.metadata())) {
             return null;
         }
+        snapshot.hotKeys().read(key);
         EntryMetadata metadata = head.metadata();
         if (HashFields.isAbsent(head.value())) {
             snapshot.meters().count(Event.NEGATIVE_HIT);

@@ -96,7 +96,17 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     }
 
     @Override
+    public void requested(String key) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        if (snapshot != null) {
+            snapshot.hotKeys().read(key);
+        }
+    }
+
+    @Override
     public Lookup<T> lookup(String key) {
+        CacheKeys.check(name, key);
+        requested(key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         Cached<T> cached =
                 snapshot == null ? null : read(snapshot, key, snapshot.policy().readFrom());

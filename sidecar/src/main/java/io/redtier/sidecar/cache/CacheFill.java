@@ -93,7 +93,7 @@ final class CacheFill implements CacheInterceptor {
         if (decision.cacheControl() == null
                 || body == null
                 || body.length() > cacheRequest.cacheRule().maxBodyBytes()) {
-            String detail = decision.cacheControl() == null ? decision.refusal() : TOO_LARGE;
+            String detail = decision.cacheControl() == null ? decision.refusal() : tooLarge();
             if (cacheRequest.isWithheld(decision.refusal())) {
                 cacheRequest.cacheRule().steps().withheld();
             }
@@ -106,6 +106,11 @@ final class CacheFill implements CacheInterceptor {
             return context.sendResponse();
         }
         return store(context, decision.cacheControl());
+    }
+
+    /** The operator lowers the maximum size while the namespace exceeds its memory budget. */
+    private String tooLarge() {
+        return cacheRequest.cacheRule().policy().overBudget() == null ? TOO_LARGE : "over-budget";
     }
 
     private Decision decision(int status, MultiMap headers) {
@@ -136,7 +141,7 @@ final class CacheFill implements CacheInterceptor {
                         // Where the app has failed, or the client has left, the next request may well fill it.
                         end(
                                 bodyRecorder.isTooLarge()
-                                        ? CollapsedLoad.Result.notCacheable(TOO_LARGE)
+                                        ? CollapsedLoad.Result.notCacheable(tooLarge())
                                         : CollapsedLoad.Result.RETRY);
                         return Future.succeededFuture();
                     }

@@ -43,6 +43,7 @@ final class CachingHandler {
      */
     void answer(HttpServerRequest request, CacheRequest cacheRequest, CacheMatch cacheMatch) {
         request.pause();
+        cacheRequest.cacheRule().steps().requested(cacheRequest.baseKey());
         CacheLookup lookup = new CacheLookup(request, cacheRequest);
         if (cacheMatch == null) {
             lookup.find();

@@ -174,8 +174,16 @@ public final class DocumentCompiler {
         inputs.clusters().forEach((id, cluster) -> known.put(id.text(), cluster.entry()));
         Map<String, ClusterEntry> clusters = new TreeMap<>();
         part.clusters().forEach(name -> clusters.put(name, known.get(name)));
-        return PolicyDocument.of(inputs.workload(), clusters, part.caches(), part.locks(), part.limits())
+        Map<String, CacheEntry> caches = new HashMap<>(part.caches());
+        caches.replaceAll((name, cache) -> cache.withOverBudget(isOverBudget(cache, inputs)));
+        return PolicyDocument.of(inputs.workload(), clusters, caches, part.locks(), part.limits())
                 .withQueues(part.queues());
+    }
+
+    private static boolean isOverBudget(CacheEntry cache, WorkloadInputs inputs) {
+        ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(cache.cluster()));
+        return cluster != null
+                && cluster.overBudget().contains(inputs.workload().namespace());
     }
 
     private record Merged(Map<PolicyId, InForce> inForce, Optional<PolicyDocument> document) {

@@ -4,9 +4,11 @@ import io.redtier.crds.policy.CacheStatus;
 import io.redtier.crds.policy.LimitStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.TopKey;
+import io.redtier.crds.usage.HotKey;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.usage.KeyNames;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
@@ -50,9 +52,10 @@ final class RecentActivity {
                 }
             }));
             List<CacheStatus> caches = new ArrayList<>();
-            counts.forEach((name, count) -> caches.add(cache(name, count)));
+            counts.forEach((name, count) -> caches.add(cache(name, count, shown.topKeys())));
+            List<CacheStatus> earlier = before == null ? null : before.getCaches();
             status.setCaches(settled(
-                    before == null ? null : before.getCaches(),
+                    shown.topKeys() ? earlier : withoutHotKeys(earlier),
                     caches,
                     CacheStatus::getLastReported,
                     CacheStatus::setLastReported,
@@ -108,7 +111,7 @@ final class RecentActivity {
         return present.isEmpty() ? null : present;
     }
 
-    private static CacheStatus cache(String name, CacheCounts counts) {
+    private static CacheStatus cache(String name, CacheCounts counts, boolean topKeys) {
         long reads = counts.hits() + counts.misses();
         CacheStatus status = new CacheStatus();
         status.setName(name);
@@ -116,7 +119,39 @@ final class RecentActivity {
         status.setReads(rounded(reads));
         status.setLoads(rounded(counts.loads()));
         status.setStampedesAverted(rounded(counts.stampedesAverted()));
+        if (topKeys && !counts.hotKeys().isEmpty()) {
+            status.setHotKeys(counts.hotKeys().entrySet().stream()
+                    .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                            .thenComparing(Map.Entry.comparingByKey()))
+                    .limit(TOP_KEYS)
+                    .map(entry -> hotKey(entry.getKey(), entry.getValue()))
+                    .toList());
+        }
         return status;
+    }
+
+    private static HotKey hotKey(String key, long reads) {
+        HotKey hot = new HotKey();
+        hot.setKey(KeyNames.printable(key));
+        hot.setReads(rounded(Math.max(0, Math.min(reads, Long.MAX_VALUE / 2))));
+        return hot;
+    }
+
+    private static List<CacheStatus> withoutHotKeys(List<CacheStatus> caches) {
+        return caches == null
+                ? null
+                : caches.stream()
+                        .map(cache -> {
+                            CacheStatus bare = new CacheStatus();
+                            bare.setName(cache.getName());
+                            bare.setHitRatePercent(cache.getHitRatePercent());
+                            bare.setReads(cache.getReads());
+                            bare.setLoads(cache.getLoads());
+                            bare.setStampedesAverted(cache.getStampedesAverted());
+                            bare.setLastReported(cache.getLastReported());
+                            return bare;
+                        })
+                        .toList();
     }
 
     private static LimitStatus limit(String name, LimitCounts counts, boolean topKeys) {
