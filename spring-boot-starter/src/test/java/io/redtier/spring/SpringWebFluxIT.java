@@ -108,6 +108,9 @@ class SpringWebFluxIT {
             assertThat(first.headers().firstValue("RateLimit")).isPresent();
             assertThat(get(shop, "/limited;v=1/b").body()).isEqualTo("b");
             assertRefused(get(shop, "/limited/c"), "per-client");
+            HttpResponse<String> grpc = get(shop, "/limited/c", "application/grpc");
+            assertThat(grpc.statusCode()).isEqualTo(200);
+            assertThat(grpc.headers().firstValue("grpc-status")).hasValue("8");
 
             assertThat(get(shop, "/exports/ann").body()).isEqualTo("report of ann");
             assertRefused(get(shop, "/exports/ann"), "exports");
@@ -152,10 +155,16 @@ class SpringWebFluxIT {
     }
 
     private static HttpResponse<String> get(ConfigurableApplicationContext shop, String path) throws Exception {
+        return get(shop, path, "text/plain");
+    }
+
+    private static HttpResponse<String> get(ConfigurableApplicationContext shop, String path, String contentType)
+            throws Exception {
         String port = shop.getEnvironment().getProperty("local.server.port");
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                                .header("Content-Type", contentType)
                                 // Anybody can write it.
                                 .header("X-Forwarded-For", "203.0.113." + path.length())
                                 .build(),

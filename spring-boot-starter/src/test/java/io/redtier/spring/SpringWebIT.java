@@ -186,12 +186,12 @@ class SpringWebIT {
         }
     }
 
-    private static HttpResponse<String> get(String path, String client) throws IOException, InterruptedException {
+    private static HttpResponse<String> get(String path, String client, String... headers)
+            throws IOException, InterruptedException {
         URI address = URI.create("http://127.0.0.1:" + shop.getEnvironment().getProperty("local.server.port") + path);
+        HttpRequest.Builder request = HttpRequest.newBuilder(address).header("X-Forwarded-For", client);
         return HTTP.send(
-                HttpRequest.newBuilder(address)
-                        .header("X-Forwarded-For", client)
-                        .build(),
+                (headers.length == 0 ? request : request.headers(headers)).build(),
                 HttpResponse.BodyHandlers.ofString());
     }
 
@@ -213,6 +213,26 @@ class SpringWebIT {
         assertThat(get("/shop/limited/c", "203.0.113.2").statusCode()).isEqualTo(200);
         assertThat(get("/shop/exports/x", "203.0.113.1").headers().firstValue("RateLimit"))
                 .isEmpty();
+    }
+
+    @Test
+    void aTicketOfTheGatewayIsAcceptedOnceAndGrpcCallsGetAGrpcStatus() throws Exception {
+        String ticket = "a".repeat(32);
+        try (Jedis redis = REDIS.server().connect()) {
+            redis.set("rl:client:{" + ticket + "}:counted", "*");
+        }
+        for (int i = 0; i < 3; i++) {
+            assertThat(get("/shop/limited/a", "203.0.113.9", "Redtier-Counted", ticket)
+                            .body())
+                    .isEqualTo("a");
+        }
+
+        HttpResponse<String> over =
+                get("/shop/limited/a", "203.0.113.9", "Redtier-Counted", ticket, "Content-Type", "application/grpc");
+
+        assertThat(over.statusCode()).isEqualTo(200);
+        assertThat(over.headers().firstValue("grpc-status")).hasValue("8");
+        assertThat(over.body()).isEmpty();
     }
 
     @Test

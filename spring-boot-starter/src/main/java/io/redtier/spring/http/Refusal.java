@@ -3,6 +3,7 @@ package io.redtier.spring.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Decision;
+import io.redtier.runtime.GrpcRejection;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitProblem;
@@ -40,6 +41,21 @@ public record Refusal(int status, Map<String, String> headers, byte[] body) {
                 problem.detail(),
                 more,
                 RateLimitHeaders.of(decision));
+    }
+
+    /**
+     * Returns the answer to a request that is over a limit, as a gRPC status if the request is a gRPC call.
+     *
+     * @param contentType of the request; may be null
+     */
+    public static Refusal of(Decision decision, String contentType) {
+        if (!GrpcRejection.isGrpc(contentType)) {
+            return of(decision);
+        }
+        RateLimitProblem problem = RateLimitProblem.of(decision);
+        Map<String, String> headers = new LinkedHashMap<>(RateLimitHeaders.of(decision));
+        headers.putAll(GrpcRejection.headers(contentType, problem.name(), problem.status(), problem.detail()));
+        return new Refusal(200, headers, new byte[0]);
     }
 
     /** {@return empty for the failures of others} */

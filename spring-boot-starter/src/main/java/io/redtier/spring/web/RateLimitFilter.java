@@ -45,7 +45,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
             throws ServletException, IOException {
         Decision decision = limiter.check(read(request).attributes(proxies));
         if (!decision.allowed()) {
-            send(response, Refusal.of(decision));
+            send(response, Refusal.of(decision, request.getContentType()));
             return;
         }
         RateLimitHeaders.of(decision).forEach(response::setHeader);

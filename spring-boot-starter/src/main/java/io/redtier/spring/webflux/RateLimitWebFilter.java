@@ -54,7 +54,9 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
 
     private static Mono<Void> answer(ServerWebExchange exchange, WebFilterChain chain, Decision decision) {
         if (!decision.allowed()) {
-            return RefusalHandler.send(exchange, Refusal.of(decision));
+            return RefusalHandler.send(
+                    exchange,
+                    Refusal.of(decision, exchange.getRequest().getHeaders().getFirst(HttpHeaders.CONTENT_TYPE)));
         }
         RateLimitHeaders.of(decision).forEach(exchange.getResponse().getHeaders()::set);
         return decision.delay().isZero()
