@@ -181,6 +181,8 @@ class HttpCheckIT {
         assertThat(header(over, "Content-Type")).isEqualTo("application/grpc");
         assertThat(header(over, "grpc-status")).isEqualTo("8");
         assertThat(over.body()).isEmpty();
+        assertThat(header(world.get(world.service.httpPort(), "/check/grpc-rejection"), "grpc-status"))
+                .isEqualTo("8");
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.HexFormat;
  * one event loop.
  */
 public final class HttpCheck implements Handler<HttpServerRequest> {
+    private static final String GRPC_REJECTION = "/check/grpc-rejection";
     private static final long LINGER_MILLIS = 5_000;
 
     private final Checker checker;
@@ -31,6 +32,10 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
 
     @Override
     public void handle(HttpServerRequest request) {
+        if (request.uri().equals(GRPC_REJECTION)) {
+            answerGrpcRejection(request);
+            return;
+        }
         Dialect dialect = Dialect.of(request.uri());
         try {
             if (dialect == null) {
@@ -47,6 +52,16 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
             statistics.invalid(e);
             fail(request, new Problem("invalid-check", "Invalid check", 500, e.getMessage()));
         }
+    }
+
+    /**
+     * Serves the page with which Traefik's {@code errors} middleware replaces a 429 on a gRPC route. Older versions of
+     * grpc-go ignore {@code grpc-status} unless the HTTP status is 200, and ForwardAuth cannot send that status.
+     */
+    private static void answerGrpcRejection(HttpServerRequest request) {
+        GrpcRejection.headers("application/grpc", "rate-limited", 429, "the call exceeds a rate limit; try again later")
+                .forEach(request.response()::putHeader);
+        request.response().end();
     }
 
     /** Rejects a check that cannot be parsed, which a client can cause with oversized or invalid headers. */
