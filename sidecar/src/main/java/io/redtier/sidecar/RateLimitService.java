@@ -50,7 +50,10 @@ public final class RateLimitService implements AutoCloseable {
         this.config = config;
         this.redtier = policies.meterRegistry(meters)
                 .maxConnections(WORKERS + 1)
-                .onPolicyChange(document -> routes = ActiveRoutes.of(document))
+                .onPolicyChange(document -> {
+                    routes = ActiveRoutes.of(document);
+                    statistics.retainPolicies(routes);
+                })
                 .gatewayCalls(statistics::report)
                 .build();
     }

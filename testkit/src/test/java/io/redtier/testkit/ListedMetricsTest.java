@@ -40,6 +40,7 @@ class ListedMetricsTest {
     private static final Set<String> RARE = Set.of(
             "redtier_document_errors_total",
             "redtier_queue_lost_total",
+            "redtier_ratelimit_checks_total",
             "redtier_redis_reads_total",
             "redtier_sidecar_open_requests",
             "redtier_sidecar_shed_total");

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,13 @@ public final class CallStatistics {
         if (!calledPolicies.containsAll(policies)) {
             calledPolicies.addAll(policies);
         }
+    }
+
+    /** Forgets the calls for policies that no longer have routes, so that a recreated policy starts without calls. */
+    public void retainPolicies(ActiveRoutes routes) {
+        calledPolicies.retainAll(routes.gateway().routes().stream()
+                .flatMap(route -> route.policies().stream())
+                .collect(Collectors.toSet()));
     }
 
     /** Records a call of a misconfigured gateway, and logs one such call per minute. */

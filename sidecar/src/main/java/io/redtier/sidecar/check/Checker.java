@@ -17,6 +17,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -24,13 +25,15 @@ import java.util.function.Supplier;
  * others are batched for worker threads, which wait for Redis. For one event loop.
  */
 public final class Checker {
+    private static final long LONGEST_STEP_MILLIS = 1_000;
+
     private final Vertx vertx;
     private final RateLimiter limiter;
     private final Supplier<ActiveRoutes> routes;
     private final CallStatistics statistics;
     private final RequestBatcher<PendingCheck, Outcome> batcher;
 
-    private record PendingCheck(RequestAttributes attributes, Promise<Verdict> verdict) {}
+    private record PendingCheck(RequestAttributes attributes, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
 
     private record Outcome(Verdict verdict, long delayMillis) {}
 
@@ -51,9 +54,10 @@ public final class Checker {
      * Counts a request. The result completes on this event loop, after the request's wait in a LeakyBucket queue, and
      * fails only after an internal error.
      *
+     * @param abandoned returns whether the gateway has stopped waiting for the result
      * @throws InvalidCallException if the gateway did not send a client address
      */
-    public Future<Verdict> check(CheckedRequest request) {
+    public Future<Verdict> check(CheckedRequest request, BooleanSupplier abandoned) {
         ActiveRoutes active = routes.get();
         Set<String> policies =
                 active.table().policies(request.method(), request.host(), request.target(), request.headers());
@@ -76,7 +80,7 @@ public final class Checker {
             return Future.succeededFuture(Verdict.UNLIMITED);
         }
         Promise<Verdict> verdict = Promise.promise();
-        batcher.send(new PendingCheck(attributes, verdict));
+        batcher.send(new PendingCheck(attributes, abandoned, verdict));
         return verdict.future();
     }
 
@@ -129,10 +133,16 @@ public final class Checker {
             return;
         }
         statistics.count(outcome.verdict.isAllowed() ? Result.ALLOWED : Result.REJECTED);
-        if (outcome.delayMillis == 0) {
-            check.verdict.complete(outcome.verdict);
+        completeAfter(outcome.delayMillis, check, outcome.verdict);
+    }
+
+    /** Waits in steps, so that a check which the gateway has abandoned does not hold memory until its turn. */
+    private void completeAfter(long millis, PendingCheck check, Verdict verdict) {
+        if (millis == 0 || check.abandoned.getAsBoolean()) {
+            check.verdict.complete(verdict);
         } else {
-            vertx.setTimer(outcome.delayMillis, timer -> check.verdict.complete(outcome.verdict));
+            long step = Math.min(millis, LONGEST_STEP_MILLIS);
+            vertx.setTimer(step, timer -> completeAfter(millis - step, check, verdict));
         }
     }
 }

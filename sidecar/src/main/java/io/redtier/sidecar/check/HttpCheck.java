@@ -42,7 +42,7 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
                 throw new InvalidCallException(
                         "the URL of the check is not /check/forward-auth, /check/auth-request or /check/ext-authz");
             }
-            checker.check(dialect.read(request))
+            checker.check(dialect.read(request), request.response()::closed)
                     .onComplete(
                             verdict -> answer(request, dialect, verdict),
                             failure -> fail(

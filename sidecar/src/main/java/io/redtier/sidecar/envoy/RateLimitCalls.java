@@ -71,7 +71,7 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
             RateLimitMessages.Request call = read(body);
             CheckedRequest request = Descriptors.request(call.entries());
             boolean grpcClient = GrpcRejection.isGrpc(request.headers().get(HttpHeaders.CONTENT_TYPE));
-            checker.check(request)
+            checker.check(request, response::closed)
                     .onComplete(
                             (Verdict verdict) ->
                                     reply(response, RateLimitMessages.write(verdict, call.descriptors(), grpcClient)),

@@ -87,7 +87,8 @@ public final class LoadShedding {
             record(shedRequests, limits.requests(), "requests in flight");
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
             new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")
-                    .answer(request);
+                    // A gateway would take the status 200 of a gRPC response for a successful check.
+                    .answerAsJson(request);
         };
     }
 
