@@ -52,6 +52,15 @@ class InaccessibleNamespaceMockTest {
             List<String> remaining = List.of("shop", "guest", "taker");
             world.restartOperator(remaining, remaining);
             world.condition("taker", "catalog", "Accepted", "Accepted");
+
+            new RouteObjects(world, "guest").ingress("a", "a.example");
+            RouteObjects shop = new RouteObjects(world, "shop");
+            shop.policy("edge", RouteObjects.ingressRef("a"), "10.0.0.0/24");
+            assertThat(shop.condition("edge", "Accepted", "TargetNotFound"))
+                    .as("the Ingress of another watched namespace")
+                    .contains("does not exist in namespace shop");
+            shop.ingress("a", "a.example");
+            shop.condition("edge", "ServiceReady", "NoReadyPods");
         }
     }
 

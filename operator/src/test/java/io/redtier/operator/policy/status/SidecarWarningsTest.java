@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyReader;
 import io.redtier.operator.webhook.InjectedPod;
@@ -34,6 +35,14 @@ class SidecarWarningsTest {
                         + " users");
         assertThat(SidecarWarnings.of(POLICY, HELLO, List.of(pod(false, List.of()))))
                 .isEmpty();
+    }
+
+    @Test
+    void theRateLimitServiceKnowsNoPrincipalEither() {
+        assertThat(SidecarWarnings.of(POLICY, RateLimitService.workload("shop"), List.of()))
+                .singleElement()
+                .asString()
+                .startsWith("spec.limits.per-user.key: the rate limit service does not authenticate users");
     }
 
     @Test
