@@ -48,6 +48,8 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
                 workload.kind() + " " + workload.namespace() + "/" + workload.name(),
                 null,
                 LimitPreview.of(document, request).stream()
+                        .filter(preview ->
+                                document.gateway() == null || document.gateway().appliesAtGateway(preview.policy()))
                         .map(RequestRules::limit)
                         .toList(),
                 CachePreview.of(document, method, target, headers)

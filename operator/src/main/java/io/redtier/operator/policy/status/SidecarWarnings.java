@@ -19,7 +19,8 @@ public final class SidecarWarnings {
     /** @param pods of the workload that ask for the sidecar */
     public static List<String> of(Policy policy, Workload workload, Collection<InjectedPod> pods) {
         if (RateLimitService.is(workload)) {
-            return atGateway(policy);
+            // The service leaves these limits to the workloads, if the policy has any.
+            return policy.attachment().settings().targetsWorkloads() ? List.of() : atGateway(policy);
         }
         List<String> warnings = new ArrayList<>();
         if (pods.stream().anyMatch(InjectedPod::sidecar)) {
@@ -43,11 +44,10 @@ public final class SidecarWarnings {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(policy.part().limits()).forEach((name, limit) -> {
             if (limit.needsResponse()) {
-                if (!policy.attachment().settings().targetsWorkloads()) {
-                    warnings.add("spec.limits." + name
-                            + " has no effect: the rate limit service does not see responses, which"
-                            + " Concurrency and responseCost need; also target the workload behind the route");
-                }
+
+                warnings.add("spec.limits." + name
+                        + " has no effect: the rate limit service does not see responses, which"
+                        + " Concurrency and responseCost need; also target the workload behind the route");
             } else if (limit.key().stream().anyMatch(part -> part.from() == KeyPart.Source.Principal)) {
                 warnings.add("spec.limits." + name + ".key: the rate limit service does not authenticate users, so"
                         + " Principal counts all requests together; use a header or a token's claim");
