@@ -37,6 +37,7 @@ class PoolerMetrics implements MeterBinder {
 
     private final Optional<String> url;
     private final Properties settings = new Properties();
+    private Connection console;
     private MeterRegistry registry;
     private List<Meter> meters = List.of();
     private Map<String, Double> values = Map.of();
@@ -81,6 +82,18 @@ class PoolerMetrics implements MeterBinder {
     @PreDestroy
     void unbind() {
         meters.forEach(meter -> registry.remove(meter));
+        disconnect();
+    }
+
+    private synchronized void disconnect() {
+        try {
+            if (console != null) {
+                console.close();
+            }
+        } catch (SQLException e) {
+            LOG.debug("cannot close the connection to PgBouncer's admin console", e);
+        }
+        console = null;
     }
 
     private Meter gauge(String name, String column, String description) {
@@ -96,6 +109,7 @@ class PoolerMetrics implements MeterBinder {
             } catch (SQLException e) {
                 LOG.warnf("cannot read PgBouncer's statistics from DB_POOLER_URL: %s", e.getMessage());
                 values = Map.of();
+                disconnect();
             }
             readAt = System.nanoTime();
         }
@@ -104,8 +118,10 @@ class PoolerMetrics implements MeterBinder {
 
     private Map<String, Double> read() throws SQLException {
         Map<String, Double> sums = new HashMap<>();
-        try (Connection console = DriverManager.getConnection(url.orElseThrow(), settings);
-                Statement statement = console.createStatement()) {
+        if (console == null) {
+            console = DriverManager.getConnection(url.orElseThrow(), settings);
+        }
+        try (Statement statement = console.createStatement()) {
             try (ResultSet pools = statement.executeQuery("SHOW POOLS")) {
                 while (nextDatabase(pools)) {
                     for (String column : List.of("cl_active", "cl_waiting", "sv_active", "sv_idle")) {
