@@ -66,6 +66,7 @@
     <fabric8.version>7.5.2</fabric8.version>
     <jedis.version>8.0.2</jedis.version>
     <caffeine.version>3.2.4</caffeine.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <jboss-marshalling.version>2.3.0</jboss-marshalling.version>
     <resilience4j.version>2.3.0</resilience4j.version>
     <lombok.version>1.18.48</lombok.version>
@@ -162,6 +163,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jboss.marshalling</groupId>

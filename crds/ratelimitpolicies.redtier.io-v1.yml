@@ -274,6 +274,109 @@ spec:
                     on the host network'
                   reason: FieldValueRequired
                   rule: has(self.pods) || has(self.networks)
+              jwt:
+                description: How JSON Web Tokens are verified, for limits that count
+                  by or match on a claim.
+                properties:
+                  header:
+                    default: Authorization
+                    description: 'The request header that carries the token, with
+                      or without the scheme Bearer. Default: Authorization.'
+                    maxLength: 64
+                    minLength: 1
+                    pattern: ^[A-Za-z0-9!#$%&*+.^_|~-]+$
+                    type: string
+                  issuers:
+                    description: The issuers whose tokens are accepted. Add new issuers
+                      at the end of the list, because the counters of the first issuer's
+                      users do not contain the issuer's name.
+                    items:
+                      properties:
+                        audiences:
+                          description: The values that identify your API. The claim
+                            aud must contain one of them.
+                          items:
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          maxItems: 16
+                          minItems: 1
+                          type: array
+                        caBundle:
+                          description: 'PEM certificates of the CAs that are trusted
+                            for jwksUrl. Default: the CAs of the instance''s JVM.'
+                          maxLength: 16384
+                          minLength: 1
+                          type: string
+                        issuer:
+                          description: The exact value of the claim iss, for example
+                            https://login.example.com.
+                          maxLength: 512
+                          minLength: 1
+                          type: string
+                        jwksSecretRef:
+                          description: A Secret with the issuer's JSON Web Key Set
+                            (JWKS). The operator copies the public keys into the policy
+                            document, and follows changes of the Secret.
+                          properties:
+                            key:
+                              default: jwks.json
+                              description: 'Key in the Secret. Default: jwks.json.'
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the Secret. The Secret must have
+                                the label redtier.io/use=allowed.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'use only the name, as kubectl get shows
+                                  it: in lower case, without kind, namespace or spaces'
+                                rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
+                          required:
+                          - name
+                          type: object
+                        jwksUrl:
+                          description: URL of the issuer's JSON Web Key Set (JWKS),
+                            which every instance downloads. Must use https, or http
+                            with the host localhost or <service>.<namespace>.svc.
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: jwksUrl must be a URL, for example https://login.example.com/.well-known/jwks.json
+                            rule: self.startsWith('https://') || self.startsWith('http://')
+                      required:
+                      - audiences
+                      - issuer
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'set exactly one source of public keys: jwksUrl or
+                          jwksSecretRef'
+                        rule: has(self.jwksUrl) != has(self.jwksSecretRef)
+                      - fieldPath: .caBundle
+                        message: caBundle applies only to a jwksUrl that starts with
+                          https://; remove caBundle
+                        rule: '!has(self.caBundle) || has(self.jwksUrl) && self.jwksUrl.startsWith(''https://'')'
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                  onInvalidToken:
+                    default: Anonymous
+                    description: 'What a limit that uses claims does with a request
+                      whose token is missing or invalid, or lacks the claim that the
+                      limit counts by. Anonymous: the request is counted by its client
+                      address. Reject: the request is rejected with status 401. Default:
+                      Anonymous.'
+                    enum:
+                    - Anonymous
+                    - Reject
+                    type: string
+                required:
+                - issuers
+                type: object
               limits:
                 additionalProperties:
                   properties:
@@ -309,10 +412,12 @@ spec:
                             description: 'Source of this part of the key: ClientIp
                               (for IPv6, the /64 network), Header, Query, PathTemplate
                               (the pattern in when.paths that the request matches),
-                              Principal (the authenticated user; the sidecar does
-                              not know users and counts all requests together) or
-                              Constant (one counter for all requests).'
+                              Principal (the user that a Java app has authenticated;
+                              the sidecar and the rate limit service count all requests
+                              together), Constant (one counter for all requests) or
+                              Claim (a claim of the token that spec.jwt verifies).'
                             enum:
+                            - Claim
                             - ClientIp
                             - Constant
                             - Header
@@ -321,31 +426,42 @@ spec:
                             - Query
                             type: string
                           name:
-                            description: Name of the header or query parameter, or
-                              with Constant the name of the shared counter. Required
-                              for Header, Query and Constant, and not allowed otherwise.
+                            description: Name of the header, query parameter or claim,
+                              or with Constant the name of the shared counter. Required
+                              for Header, Query, Constant and Claim, and not allowed
+                              otherwise.
                             maxLength: 128
                             minLength: 1
                             type: string
+                          secret:
+                            description: 'Set to true if the value is a credential,
+                              such as an API key. Redis keys, top keys and logs then
+                              contain only its SHA-256 hash. Changing this field starts
+                              new counters. Default: false.'
+                            type: boolean
                         required:
                         - from
                         type: object
                         x-kubernetes-validations:
                         - fieldPath: .name
-                          message: 'from: Header, Query and Constant require a name'
+                          message: 'from: Header, Query, Constant and Claim require
+                            a name'
                           messageExpression: '''from: '' + self.from + '' requires
                             a name: '' + {''Header'': ''the header name, for example
                             X-User-Id'', ''Query'': ''the query parameter name, for
                             example user'', ''Constant'': ''the name of the shared
-                            counter, for example all''}[self.from]'
+                            counter, for example all'', ''Claim'': ''the claim name,
+                            for example sub''}[self.from]'
                           reason: FieldValueRequired
-                          rule: '!(self.from in [''Header'', ''Query'', ''Constant''])
-                            || has(self.name)'
+                          rule: '!(self.from in [''Header'', ''Query'', ''Constant'',
+                            ''Claim'']) || has(self.name)'
                         - fieldPath: .name
-                          message: 'name applies only to from: Header, Query and Constant'
+                          message: 'name applies only to from: Header, Query, Constant
+                            and Claim'
                           messageExpression: '''from: '' + self.from + '' takes no
                             name; remove name, or set from: Header, Query or Constant'''
-                          rule: self.from in ['Header', 'Query', 'Constant'] || !has(self.name)
+                          rule: self.from in ['Header', 'Query', 'Constant', 'Claim']
+                            || !has(self.name)
                         - fieldPath: .name
                           message: invalid header name; use only the name, without
                             a colon, spaces or a value, such as X-User-Id
@@ -430,6 +546,35 @@ spec:
                       description: 'Which requests the limit applies to. A request
                         must match all fields that are set. Default: all requests.'
                       properties:
+                        authenticated:
+                          description: 'Set to true to count only requests with a
+                            valid token, or to false to count only requests without
+                            one. Requires spec.jwt. Default: both are counted.'
+                          type: boolean
+                        claims:
+                          description: 'Claims that the request''s verified token
+                            must have. Requires spec.jwt. Default: any claims.'
+                          items:
+                            properties:
+                              name:
+                                description: Name of the claim, for example plan.
+                                  Dots select a nested claim, as in realm_access.roles.
+                                maxLength: 128
+                                minLength: 1
+                                type: string
+                              value:
+                                description: 'The exact value to match, for example
+                                  free. An array matches if it contains the value.
+                                  Default: any value.'
+                                maxLength: 256
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          maxItems: 8
+                          minItems: 1
+                          type: array
                         clientCidrs:
                           description: 'Networks in CIDR notation, for example ["10.0.0.0/8",
                             "fd00::/8"]. The limit applies only to clients in one

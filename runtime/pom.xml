@@ -38,6 +38,11 @@
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>
+    <!-- Verifies tokens. Shaded, so it cannot conflict with the JOSE library of an app. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
@@ -142,6 +147,7 @@
                   <include>org.json:json</include>
                   <include>com.google.code.gson:gson</include>
                   <include>io.github.resilience4j:*</include>
+                  <include>org.bitbucket.b_c:jose4j</include>
                 </includes>
               </artifactSet>
               <relocations>
@@ -164,6 +170,10 @@
                 <relocation>
                   <pattern>io.github.resilience4j</pattern>
                   <shadedPattern>io.redtier.runtime.shaded.resilience4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.jose4j</pattern>
+                  <shadedPattern>io.redtier.runtime.shaded.jose4j</shadedPattern>
                 </relocation>
               </relocations>
               <filters>

@@ -95,6 +95,13 @@
     </dependency>
     <dependency>
       <groupId>io.redtier</groupId>
+      <artifactId>redtier-runtime</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
       <artifactId>redtier-testredis</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -66,7 +66,20 @@ public final class RateLimitHeaders {
             Duration retryAfter = binding.map(Decision.Limit::retryAfter).orElse(Duration.ZERO);
             headers.put("Retry-After", Long.toString(Math.max(1, seconds(retryAfter))));
         }
+        if (needsToken(decision)) {
+            headers.put("WWW-Authenticate", "Bearer");
+        }
         return headers;
+    }
+
+    /** Returns whether the request is rejected because it lacks a valid token. */
+    static boolean needsToken(Decision decision) {
+        return !decision.allowed()
+                && decision.binding()
+                        .filter(limit -> limit.policy().jwt() != null
+                                && limit.policy().rate().allowsNothing()
+                                && limit.policy().response().status() == 401)
+                        .isPresent();
     }
 
     /** Whether the request would be rejected at any time, so that there is nothing to wait for. */

@@ -9,7 +9,7 @@ import io.redtier.runtime.document.LimitEntry;
  *
  * @param name              the kind of problem, the end of its {@code type}: {@code rate-limited}, or {@code
  *                          limit-unknown} if Redis could not count and the limit is to refuse then; {@code not-allowed}
- *                          where the limit lets nothing pass
+ *                          where the limit lets nothing pass; {@code token-required} without a valid token
  * @param title             the same for every problem of this name
  * @param status            HTTP status
  * @param detail            what is allowed, and when to try again
@@ -24,6 +24,15 @@ public record RateLimitProblem(
         if (RateLimitHeaders.isForGood(decision)) {
             String limit =
                     GatewayEntry.plainLimit(decision.binding().orElseThrow().name());
+            if (RateLimitHeaders.needsToken(decision)) {
+                return new RateLimitProblem(
+                        "token-required",
+                        "Valid token required",
+                        decision.status(),
+                        "limit '" + limit + "' requires a valid token with the claims that it counts by",
+                        limit,
+                        0);
+            }
             return new RateLimitProblem(
                     "not-allowed",
                     "Not allowed",

@@ -10,17 +10,17 @@ import lombok.Data;
 /** One part of the subject that is counted. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "!(self.from in ['Header', 'Query', 'Constant']) || has(self.name)",
-        message = "from: Header, Query and Constant require a name",
+        value = "!(self.from in ['Header', 'Query', 'Constant', 'Claim']) || has(self.name)",
+        message = "from: Header, Query, Constant and Claim require a name",
         messageExpression =
                 "'from: ' + self.from + ' requires a name: ' + {'Header': 'the header name, for example X-User-Id', "
                         + "'Query': 'the query parameter name, for example user', 'Constant': 'the name of the shared counter, for "
-                        + "example all'}[self.from]",
+                        + "example all', 'Claim': 'the claim name, for example sub'}[self.from]",
         fieldPath = ".name",
         reason = "FieldValueRequired")
 @ValidationRule(
-        value = "self.from in ['Header', 'Query', 'Constant'] || !has(self.name)",
-        message = "name applies only to from: Header, Query and Constant",
+        value = "self.from in ['Header', 'Query', 'Constant', 'Claim'] || !has(self.name)",
+        message = "name applies only to from: Header, Query, Constant and Claim",
         messageExpression =
                 "'from: ' + self.from + ' takes no name; remove name, or set from: Header, Query or Constant'",
         fieldPath = ".name")
@@ -45,14 +45,19 @@ public class KeyPart {
 
     @JsonPropertyDescription(
             "Source of this part of the key: ClientIp (for IPv6, the /64 network), Header, Query, PathTemplate (the "
-                    + "pattern in when.paths that the request matches), Principal (the authenticated user; the sidecar does not"
-                    + " know users and counts all requests together) or Constant (one counter for all requests).")
+                    + "pattern in when.paths that the request matches), Principal (the user that a Java app has authenticated; the"
+                    + " sidecar and the rate limit service count all requests together), Constant (one counter for all"
+                    + " requests) or Claim (a claim of the token that spec.jwt verifies).")
     @Required
     private KeySource from;
 
     @JsonPropertyDescription(
-            "Name of the header or query parameter, or with Constant the name of the shared counter. Required for "
-                    + "Header, Query and Constant, and not allowed otherwise.")
+            "Name of the header, query parameter or claim, or with Constant the name of the shared counter. Required for "
+                    + "Header, Query, Constant and Claim, and not allowed otherwise.")
     @Size(min = 1, max = 128)
     private String name;
+
+    @JsonPropertyDescription("Set to true if the value is a credential, such as an API key. Redis keys, top keys and "
+            + "logs then contain only its SHA-256 hash. Changing this field starts new counters. Default: false.")
+    private Boolean secret;
 }

@@ -13,5 +13,7 @@ public enum KeySource {
     /** The authenticated user. */
     Principal,
     /** The same for everyone: one counter for all. */
-    Constant
+    Constant,
+    /** A claim of the verified token. */
+    Claim
 }

@@ -46,6 +46,9 @@ public class RateLimitPolicySpec {
                     + "or Ingress, and not allowed otherwise.")
     private GatewaySpec gateway;
 
+    @JsonPropertyDescription("How JSON Web Tokens are verified, for limits that count by or match on a claim.")
+    private JwtSpec jwt;
+
     @JsonPropertyDescription("Settings that apply to all limits.")
     @Default("{}")
     private LimitDefaults defaults;

@@ -43,4 +43,14 @@ public class RequestMatch {
                     + "these networks are allowed. Default: none.")
     @Size(min = 1, max = 64)
     private List<@Size(max = 64) String> notClientCidrs;
+
+    @JsonPropertyDescription(
+            "Claims that the request's verified token must have. Requires spec.jwt. Default: any claims.")
+    @Size(min = 1, max = 8)
+    private List<ClaimMatch> claims;
+
+    @JsonPropertyDescription(
+            "Set to true to count only requests with a valid token, or to false to count only requests "
+                    + "without one. Requires spec.jwt. Default: both are counted.")
+    private Boolean authenticated;
 }

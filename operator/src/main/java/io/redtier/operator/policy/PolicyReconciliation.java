@@ -249,7 +249,10 @@ public class PolicyReconciliation {
                 .filter(condition -> enforced.getReason().equals(condition.getReason()))
                 .isEmpty();
         if (isNew
-                && List.of(PolicyStatuses.CLUSTER_NOT_READY, PolicyStatuses.PUBLISH_REFUSED)
+                && List.of(
+                                PolicyStatuses.CLUSTER_NOT_READY,
+                                PolicyStatuses.PUBLISH_REFUSED,
+                                PolicyStatuses.INSTANCES_TOO_OLD)
                         .contains(enforced.getReason())) {
             reporter.notEnforced(object, enforced.getReason(), enforced.getMessage());
         }

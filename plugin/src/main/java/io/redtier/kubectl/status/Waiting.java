@@ -30,8 +30,15 @@ public record Waiting(String on, String reason, String message, List<Approval> a
     private static final String MAINTENANCE = "MaintenancePending";
 
     /** Conditions that tell of trouble when they are true; all others when they are not. */
-    private static final Set<String> TROUBLE_IF_TRUE =
-            Set.of("Degraded", "DoubtfulValues", "SlowScript", "ClientsCountAsOne", "PathsNeverMatch", MAINTENANCE);
+    private static final Set<String> TROUBLE_IF_TRUE = Set.of(
+            "Degraded",
+            "DoubtfulValues",
+            "SlowScript",
+            "ClientsCountAsOne",
+            "CredentialsExposed",
+            "IssuerKeysUnavailable",
+            "PathsNeverMatch",
+            MAINTENANCE);
 
     /** What others say better, or the user has chosen. */
     private static final Set<String> SILENT_TYPES =

@@ -29,6 +29,7 @@ import java.util.Set;
  *                  a stable identity
  * @param gateway the calls that a rate-limit service has received; null for any other instance
  * @param features the {@link Features} that the instance supports; versions before 0.3.0 report none
+ * @param keyErrors by token issuer, why the last attempt to load its public keys failed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record InstanceReport(
@@ -42,7 +43,8 @@ public record InstanceReport(
         List<String> untrustedProxies,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notCached,
         GatewayCalls gateway,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> features) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> features,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> keyErrors) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -54,6 +56,7 @@ public record InstanceReport(
         untrustedProxies = untrustedProxies == null ? List.of() : List.copyOf(untrustedProxies);
         notCached = notCached == null ? Map.of() : Map.copyOf(notCached);
         features = features == null ? Set.of() : Set.copyOf(features);
+        keyErrors = keyErrors == null ? Map.of() : Map.copyOf(keyErrors);
     }
 
     /** Creates the report of an instance that supports none of the {@link Features}. */
@@ -79,7 +82,8 @@ public record InstanceReport(
                 untrustedProxies,
                 notCached,
                 gateway,
-                Set.of());
+                Set.of(),
+                Map.of());
     }
 
     /** Creates the report of an instance that is not a rate-limit service. */

@@ -24,7 +24,7 @@ final class LimitKey {
      */
     static final String ABSENT = "-";
 
-    /** Precedes the client address of a request without the claim. An escaped value has only digits after a '%'. */
+    /** Precedes the client address of a request without the claim. An escaped value always has a digit after a '%'. */
     static final String ANONYMOUS = "%anonymous:";
 
     private static final String ISSUER = "%issuer:";
@@ -107,8 +107,7 @@ final class LimitKey {
     private static String claim(LimitEntry limit, KeyPart part, RequestAttributes request, Identity identity) {
         List<String> values = identity.values(part.name());
         if (values.isEmpty()) {
-            String address = client(request.clientIp());
-            return ANONYMOUS + escape(address.isEmpty() ? ABSENT : address);
+            return anonymous(request);
         }
         String value = values.size() == 1 ? values.get(0) : String.join(",", values);
         // Two issuers may give the same name to different users. The users of the first issuer keep short subjects.
@@ -116,6 +115,12 @@ final class LimitKey {
                 ? ""
                 : ISSUER + escape(identity.issuer());
         return (part.secret() ? SecretValues.hash(value) : escape(value)) + issuer;
+    }
+
+    /** Returns the subject of a request without a verified claim. */
+    static String anonymous(RequestAttributes request) {
+        String address = client(request.clientIp());
+        return ANONYMOUS + escape(address.isEmpty() ? ABSENT : address);
     }
 
     private static String written(KeyPart part, String value) {

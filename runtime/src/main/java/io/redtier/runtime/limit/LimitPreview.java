@@ -3,7 +3,7 @@ package io.redtier.runtime.limit;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
-import io.redtier.runtime.identity.Identity;
+import io.redtier.runtime.identity.TokenPreview;
 import java.util.List;
 
 /**
@@ -20,7 +20,10 @@ public record LimitPreview(String limit, LimitEntry policy, String subject, Stri
         List<PreparedLimit> limits = document.limits().entrySet().stream()
                 .map(limit -> new PreparedLimit(limit.getKey(), limit.getValue()))
                 .toList();
-        return RequestMatcher.calls(limits, request, RequestPath.of(request), limit -> Identity.ANONYMOUS).stream()
+        return RequestMatcher.calls(
+                        limits, request, RequestPath.of(request), limit -> TokenPreview.of(limit.policy(), request)
+                                .identity())
+                .stream()
                 .map(call -> new LimitPreview(
                         call.limit().name(),
                         call.policy(),

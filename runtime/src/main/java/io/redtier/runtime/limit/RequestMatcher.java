@@ -16,6 +16,7 @@ final class RequestMatcher {
      * Returns one call for each limit that applies.
      *
      * @param identities verifies the request's token for a limit; called only if the limit needs the token
+     * @return null if {@code identities} returns null
      */
     static List<LimitCall> calls(
             Collection<PreparedLimit> candidates,
@@ -29,7 +30,13 @@ final class RequestMatcher {
                 continue;
             }
             Identity identity = limit.policy().jwt() == null ? Identity.ANONYMOUS : identities.apply(limit);
-            if (LimitKey.matches(limit.policy().when(), identity)) {
+            if (identity == null) {
+                return null;
+            }
+            if (TokenRequirement.rejects(limit.policy(), identity)) {
+                PreparedLimit rejection = new PreparedLimit(limit.name(), TokenRequirement.rejection(limit.policy()));
+                calls.add(new LimitCall(rejection, LimitKey.anonymous(request), 1));
+            } else if (LimitKey.matches(limit.policy().when(), identity)) {
                 String subject = LimitKey.subject(limit.policy(), request, template.get(), identity);
                 calls.add(limit.call(subject, request, identity));
             }

@@ -16,6 +16,7 @@ public final class InstanceReports {
     private final RecentCounts counts;
     private volatile Supplier<List<String>> untrustedProxies = List::of;
     private volatile Supplier<Map<String, String>> notCached = Map::of;
+    private volatile Supplier<Map<String, String>> keyErrors = Map::of;
     private volatile Supplier<GatewayCalls> gatewayCalls = () -> null;
 
     /** @param counts what the instance did in the last minute */
@@ -36,6 +37,11 @@ public final class InstanceReports {
     /** Sets the source of {@link InstanceReport#notCached}; it must not block. */
     public void notCached(Supplier<Map<String, String>> source) {
         notCached = source;
+    }
+
+    /** Sets the source of {@link InstanceReport#keyErrors}; it must not block. */
+    public void keyErrors(Supplier<Map<String, String>> source) {
+        keyErrors = source;
     }
 
     /** Sets the source of {@link InstanceReport#gateway}; it must not block. */
@@ -59,6 +65,7 @@ public final class InstanceReports {
                 untrustedProxies.get(),
                 notCached.get(),
                 gatewayCalls.get(),
-                Features.SUPPORTED);
+                Features.SUPPORTED,
+                keyErrors.get());
     }
 }

@@ -67,7 +67,8 @@ class PolicyStoreTest {
                         List.of(),
                         Map.of(),
                         null,
-                        Features.SUPPORTED));
+                        Features.SUPPORTED,
+                        Map.of()));
         store.offer("the test", DAMAGED);
         InstanceReport report = store.report(Set.of());
         assertThat(report.generation()).isEqualTo(1);

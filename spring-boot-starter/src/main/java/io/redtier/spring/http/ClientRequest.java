@@ -29,6 +29,10 @@ public record ClientRequest(
                 .method(method)
                 .path(path)
                 .clientIp(client(proxies))
+                .fromTrustedProxy(!proxies.isEmpty()
+                        && Network.address(peer)
+                                .filter(address -> proxies.stream().anyMatch(proxy -> proxy.contains(address)))
+                                .isPresent())
                 .principal(user)
                 .headers(name -> single(headers.apply(name)))
                 // Never from a form: its body is for the application to read.

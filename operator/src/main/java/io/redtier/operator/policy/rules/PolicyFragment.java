@@ -60,6 +60,7 @@ final class PolicyFragment {
             // Libraries of all versions know it.
             entry.put("mode", LimitEntry.Mode.Shadow.name());
         }
+        inherit(entry, "jwt", policySpec.path("jwt"));
         inherit(entry, "mode", policySpec.path("mode"));
         inherit(entry, "onRedisFailure", policySpec.path("defaults").path("onRedisFailure"));
     }

@@ -16,6 +16,7 @@ import io.redtier.operator.policy.rules.Policy.ClusterUse;
 import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.InvalidDocumentException;
+import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,12 +37,26 @@ public final class PolicyReader {
 
     /** Reads a CachePolicy; never fails: what is wrong with it is in {@link Policy#errors()}. */
     public static Policy read(CachePolicy policy) {
-        return read(PolicyKind.CACHE, policy.getMetadata(), JSON.valueToTree(policy.getSpec()));
+        return read(PolicyKind.CACHE, policy.getMetadata(), JSON.valueToTree(policy.getSpec()), List.of());
     }
 
     /** Reads a RateLimitPolicy; never fails: what is wrong with it is in {@link Policy#errors()}. */
     public static Policy read(RateLimitPolicy policy) {
-        return read(PolicyKind.RATE_LIMIT, policy.getMetadata(), JSON.valueToTree(policy.getSpec()));
+        return read(PolicyKind.RATE_LIMIT, policy.getMetadata(), JSON.valueToTree(policy.getSpec()), List.of());
+    }
+
+    /**
+     * Reads a RateLimitPolicy whose references to Secrets are resolved.
+     *
+     * @param jwt replaces {@code spec.jwt}; null if the policy has none
+     * @param problems the references that could not be resolved
+     */
+    public static Policy read(RateLimitPolicy policy, JsonNode jwt, List<String> problems) {
+        JsonNode spec = JSON.valueToTree(policy.getSpec());
+        if (jwt != null) {
+            ((ObjectNode) spec).set("jwt", jwt);
+        }
+        return read(PolicyKind.RATE_LIMIT, policy.getMetadata(), spec, problems);
     }
 
     /** The size of a spec, as JSON. */
@@ -92,9 +107,9 @@ public final class PolicyReader {
         return metadata.getCreationTimestamp() == null ? Instant.MAX : Instant.parse(metadata.getCreationTimestamp());
     }
 
-    private static Policy read(PolicyKind kind, ObjectMeta metadata, JsonNode spec) {
+    private static Policy read(PolicyKind kind, ObjectMeta metadata, JsonNode spec, List<String> problems) {
         PolicyId id = new PolicyId(kind, metadata.getNamespace(), metadata.getName());
-        List<String> errors = new ArrayList<>();
+        List<String> errors = new ArrayList<>(problems);
         Targets targets = Targets.read(id, spec.path("targetRefs"), errors);
         Attachment attachment = RouteTargets.read(kind, spec, errors);
         String keyPrefix = kind == PolicyKind.CACHE ? spec.path("keyPrefix").asText("") : null;
@@ -120,10 +135,22 @@ public final class PolicyReader {
                 errors.isEmpty() ? part : PolicyPart.EMPTY,
                 errors.isEmpty() ? Reason.ACCEPTED : Reason.INVALID,
                 errors,
-                ValueWarnings.ofPolicy(JSON.convertValue(spec, new TypeReference<>() {})),
+                doubts(spec, part),
                 PolicyFragment.isSuspended(spec),
                 emptyRequest(kind, metadata),
                 attachment);
+    }
+
+    private static List<String> doubts(JsonNode spec, PolicyPart part) {
+        List<String> doubts =
+                new ArrayList<>(ValueWarnings.ofPolicy(JSON.convertValue(spec, new TypeReference<>() {})));
+        if (spec.hasNonNull("jwt")
+                && !part.isEmpty()
+                && part.limits().values().stream().noneMatch(LimitEntry::usesToken)) {
+            doubts.add(
+                    "spec.jwt: has no effect, because no limit uses a token; count by {from: Claim, name: sub}, or remove jwt");
+        }
+        return doubts;
     }
 
     private static EmptyRequest emptyRequest(PolicyKind kind, ObjectMeta metadata) {
@@ -179,7 +206,12 @@ public final class PolicyReader {
             }
             return new PolicyPart(caches, read.locks(), read.queues(), read.limits());
         } catch (InvalidDocumentException e) {
-            e.errors().forEach(error -> errors.add("spec." + error.path() + ": " + error.problem()));
+            // Each limit has a copy of spec.jwt.
+            e.errors().stream()
+                    .map(error -> "spec." + error.path().replaceFirst("^limits\\.[^.]+\\.jwt\\b", "jwt") + ": "
+                            + error.problem())
+                    .distinct()
+                    .forEach(errors::add);
             return PolicyPart.EMPTY;
         }
     }

@@ -15,8 +15,6 @@ import java.util.stream.Collectors;
 
 /** Finds the instances whose library or sidecar lacks a feature that a policy uses. Pure. */
 final class OutdatedInstances {
-    static final String INSTANCES_TOO_OLD = "InstancesTooOld";
-
     private static final int NAMED = 5;
 
     private OutdatedInstances() {}
@@ -38,7 +36,7 @@ final class OutdatedInstances {
                 ? Optional.empty()
                 : Optional.of(StatusCondition.isFalse(
                         PolicyStatuses.ENFORCED,
-                        INSTANCES_TOO_OLD,
+                        PolicyStatuses.INSTANCES_TOO_OLD,
                         "upgrade the Redtier library or sidecar of " + firstOf(instances) + ": too old to apply "
                                 + firstOf(entries)));
     }

@@ -37,6 +37,7 @@ public final class PolicyStatuses {
     public static final String PUBLISH_REFUSED = "PublishRefused";
     static final String NOT_REPORTED = "NotReported";
     public static final String NOT_YET_LOADED = "NotYetLoaded";
+    public static final String INSTANCES_TOO_OLD = "InstancesTooOld";
     public static final String NOT_INTERCEPTED = "NotIntercepted";
 
     private PolicyStatuses() {}

@@ -9,6 +9,7 @@ import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.status.DoubtfulValues;
 import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart.Source;
 import io.redtier.runtime.document.Network;
@@ -27,8 +28,13 @@ public final class PolicyWarnings {
     public static final String SUSPENDED = "Suspended";
 
     /** All types, for those who tell of them. */
-    public static final List<String> TYPES =
-            List.of(DoubtfulValues.TYPE, SUSPENDED, PATHS_NEVER_MATCH, CLIENTS_COUNT_AS_ONE);
+    public static final List<String> TYPES = List.of(
+            DoubtfulValues.TYPE,
+            SUSPENDED,
+            PATHS_NEVER_MATCH,
+            CLIENTS_COUNT_AS_ONE,
+            IdentityWarnings.CREDENTIALS_EXPOSED,
+            IdentityWarnings.ISSUER_KEYS_UNAVAILABLE);
 
     private static final int NAMED = 5;
     private static final String FOREIGN_SYNTAX = "ForeignSyntax";
@@ -54,6 +60,8 @@ public final class PolicyWarnings {
         }
         paths(policy).ifPresent(warnings::add);
         clients(policy, publishResults).ifPresent(warnings::add);
+        IdentityWarnings.exposedCredentials(policy).ifPresent(warnings::add);
+        IdentityWarnings.unavailableKeys(policy, publishResults).ifPresent(warnings::add);
         return warnings;
     }
 
@@ -129,9 +137,18 @@ public final class PolicyWarnings {
                         + String.join(" and ", settings)));
     }
 
+    /** Returns whether requests without a token are counted, by their address. */
+    private static boolean countsAnonymous(LimitEntry limit) {
+        return limit.jwt().onInvalidToken() == JwtEntry.OnInvalidToken.Anonymous
+                && limit.when().claims().isEmpty()
+                && !Boolean.TRUE.equals(limit.when().authenticated());
+    }
+
     /** Whom it counts, or whether it does. */
     private static boolean looksAtAddress(LimitEntry limit) {
-        return limit.key().stream().anyMatch(part -> part.from() == Source.ClientIp)
+        return limit.key().stream()
+                        .anyMatch(part ->
+                                part.from() == Source.ClientIp || part.from() == Source.Claim && countsAnonymous(limit))
                 || !limit.when().clientCidrs().isEmpty()
                 || !limit.when().notClientCidrs().isEmpty();
     }

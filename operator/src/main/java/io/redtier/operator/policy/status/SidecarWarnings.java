@@ -28,7 +28,7 @@ public final class SidecarWarnings {
                 if (limit.key().stream().anyMatch(part -> part.from() == KeyPart.Source.Principal)) {
                     warnings.add("spec.limits." + name + ".key: the sidecar of " + PublishedNames.text(workload)
                             + " does not authenticate users, so Principal counts all requests together; use"
-                            + " {from: Header, name: ...} with a header that identifies the caller");
+                            + " {from: Claim, name: sub} with spec.jwt");
                 }
             });
         }

@@ -2,8 +2,10 @@ package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.policy.jwt.ResolvedJwt;
 import io.redtier.operator.policy.rules.NamespaceQuota;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
@@ -13,6 +15,7 @@ import io.redtier.runtime.document.Workload;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Keeps the policy index up to date, with as many policies of each namespace as its quota allows. Thread-safe. */
@@ -22,22 +25,26 @@ public final class PolicyIndexer {
     private final NamespaceQuota quota;
     private final Function<PolicyId, HasMetadata> objects;
     private final BiConsumer<Workload, LabelSelector> release;
+    private final BiFunction<String, String, Secret> secrets;
 
     /**
      * For one index.
      *
      * @param objects the policies as last seen; null for one that is gone
      * @param release told of selectors that a policy had
+     * @param secrets finds a Secret with the opt-in label by namespace and name; null if there is none
      */
     PolicyIndexer(
             PolicyIndex book,
             NamespaceQuota quota,
             Function<PolicyId, HasMetadata> objects,
-            BiConsumer<Workload, LabelSelector> release) {
+            BiConsumer<Workload, LabelSelector> release,
+            BiFunction<String, String, Secret> secrets) {
         this.book = book;
         this.quota = quota;
         this.objects = objects;
         this.release = release;
+        this.secrets = secrets;
     }
 
     /**
@@ -63,13 +70,23 @@ public final class PolicyIndexer {
                 ? book.remove(id)
                 : book.put(quota.excess(id)
                         .map(why -> PolicyReader.unread(id.kind(), now.getMetadata(), spec(now), why))
-                        .orElseGet(() -> read(now)));
+                        .orElseGet(() -> resolve(now)));
         if (before != null) {
             before.selectors().forEach(release);
         }
         return concerned;
     }
 
+    private Policy resolve(HasMetadata object) {
+        if (object instanceof RateLimitPolicy policy) {
+            ResolvedJwt jwt = ResolvedJwt.of(
+                    policy, name -> secrets.apply(policy.getMetadata().getNamespace(), name));
+            return PolicyReader.read(policy, jwt.json(), jwt.errors());
+        }
+        return read(object);
+    }
+
+    /** Reads a policy without the Secrets that it references. */
     public static Policy read(HasMetadata object) {
         return object instanceof CachePolicy policy
                 ? PolicyReader.read(policy)

@@ -12,6 +12,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.externalredis.ExternalAccess;
 import io.redtier.operator.namespaces.WatchedNamespaces;
+import io.redtier.operator.policy.jwt.ResolvedJwt;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishedObjects;
@@ -95,7 +96,8 @@ public class PolicyWatch {
                 book,
                 new NamespaceQuota(settings.namespacePolicies(), settings.namespaceBytes()),
                 this::object,
-                selectedPods::release);
+                selectedPods::release,
+                (namespace, name) -> clusters.allowedSecret(namespace, name));
         this.configMaps = new ReadAfterWriteCache<>(client, (namespace, name) -> publishedObjects.get(namespace, name));
         this.secrets = new ReadAfterWriteCache<>(client, (namespace, name) -> ownSecrets.get(namespace, name));
     }
@@ -129,7 +131,7 @@ public class PolicyWatch {
         }
         Informers added = new Informers(settings.startTimeout());
         // Asks the API server, which may not answer: then the next one who starts begins anew.
-        clusters = new WatchedClusters(added, client, scope, affectedPolicies);
+        clusters = new WatchedClusters(added, client, scope, affectedPolicies, this::keysChanged);
         informers = added;
         cachePolicies = informers.add(
                 scope.all(client.resources(CachePolicy.class)),
@@ -202,6 +204,13 @@ public class PolicyWatch {
         affectedPolicies.tell(indexer.update(id(kind, last)));
         policyListener.accept(last, after == null);
         policyMetrics.accept(last, after == null);
+    }
+
+    private void keysChanged(Secret secret) {
+        limitPolicies
+                .all()
+                .filter(policy -> ResolvedJwt.references(policy, secret))
+                .forEach(policy -> affectedPolicies.tell(indexer.update(id(PolicyKind.RATE_LIMIT, policy))));
     }
 
     /** The workloads that have something published, and no policy any more. */

@@ -13,6 +13,7 @@ import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /** The RedisClusters and ExternalRedises, by their informers, and the Secrets of the latter. Thread-safe. */
@@ -24,14 +25,26 @@ final class WatchedClusters {
     private final WatchedObjects<ExternalRedis> externals;
     private final WatchedObjects<Secret> allowedSecrets;
 
-    /** @param informers not started yet */
-    WatchedClusters(Informers informers, KubernetesClient client, WatchScope scope, AffectedPolicies affected) {
+    /**
+     * @param informers not started yet
+     * @param secretListener told of each change of a Secret with the opt-in label
+     */
+    WatchedClusters(
+            Informers informers,
+            KubernetesClient client,
+            WatchScope scope,
+            AffectedPolicies affected,
+            Consumer<Secret> secretListener) {
         clusters = informers.add(scope.all(client.resources(RedisCluster.class)), affected::clusterChanged);
         externals = externals(informers, client, scope, affected);
         // Those alone that somebody has labelled for us: all Secrets would fill the memory.
         allowedSecrets = informers.add(
                 scope.all(client.secrets(), all -> all.withLabel(UseConsent.LABEL, UseConsent.ALLOWED)),
-                (before, after) -> secretChanged(before == null ? after : before, affected));
+                (before, after) -> {
+                    Secret secret = before == null ? after : before;
+                    secretChanged(secret, affected);
+                    secretListener.accept(secret);
+                });
     }
 
     private static WatchedObjects<ExternalRedis> externals(
@@ -49,6 +62,11 @@ final class WatchedClusters {
                 ? externals.get(id.namespace(), id.objectName())
                 : clusters.get(id.namespace(), id.name());
         return Optional.ofNullable(object).map(ClusterObject::new);
+    }
+
+    /** Returns a Secret with the opt-in label, or null. */
+    Secret allowedSecret(String namespace, String name) {
+        return allowedSecrets.get(namespace, name);
     }
 
     /** How an ExternalRedis is logged in to. */

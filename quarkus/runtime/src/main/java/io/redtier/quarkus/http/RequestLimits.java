@@ -60,10 +60,13 @@ public class RequestLimits {
         Principal user = context.getSecurityContext() == null
                 ? null
                 : context.getSecurityContext().getUserPrincipal();
+        InetAddress peer =
+                Network.address(connection.remoteAddress().hostAddress()).orElseGet(InetAddress::getLoopbackAddress);
         return RequestAttributes.builder()
                 .method(context.getMethod())
                 .path(path(context.getUriInfo()))
-                .clientIp(client(headers, connection).getHostAddress())
+                .clientIp(client(headers, peer).getHostAddress())
+                .fromTrustedProxy(proxies.stream().anyMatch(proxy -> proxy.contains(peer)))
                 .principal(user == null ? "" : user.getName())
                 .headers(name -> single(headers.get(name)))
                 .queries(name -> single(query.get(name)))
@@ -81,9 +84,7 @@ public class RequestLimits {
                 + (path.startsWith("/") ? path : "/" + path);
     }
 
-    private InetAddress client(MultivaluedMap<String, String> headers, HttpServerRequest connection) {
-        InetAddress peer =
-                Network.address(connection.remoteAddress().hostAddress()).orElseGet(InetAddress::getLoopbackAddress);
+    private InetAddress client(MultivaluedMap<String, String> headers, InetAddress peer) {
         List<String> forwarded = headers.getOrDefault("X-Forwarded-For", List.of());
         return Network.client(peer, forwarded, proxies);
     }

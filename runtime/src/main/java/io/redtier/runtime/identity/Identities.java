@@ -1,0 +1,190 @@
+package io.redtier.runtime.identity;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.identity.Verifiers.Shared;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Supplier;
+
+/**
+ * Finds the verified identity of requests, for the limits of the current policy document. No lookup waits for the
+ * network. Thread-safe; must be closed.
+ */
+public final class Identities implements AutoCloseable {
+    static final int MAX_TOKEN_LENGTH = 16 * 1024;
+
+    private static final String BEARER = "Bearer ";
+
+    private final Supplier<PolicyDocument> documents;
+    private final MeterRegistry meters;
+    private final Clock clock;
+    private final RemoteKeys.Intervals intervals;
+    private final VerifiedTokens cache = new VerifiedTokens(VerifiedTokens.defaultBytes());
+    private final AtomicReferenceArray<Counter> counters = new AtomicReferenceArray<>(TokenResult.values().length);
+
+    private volatile Verifiers current = Verifiers.NONE;
+    /** For requests that were in progress when the document changed. */
+    private volatile Verifiers previous = Verifiers.NONE;
+
+    private boolean closed;
+
+    /** @param documents returns the current document, or null before the first */
+    public Identities(Supplier<PolicyDocument> documents, MeterRegistry meters, Clock clock) {
+        this(documents, meters, clock, RemoteKeys.Intervals.DEFAULT);
+    }
+
+    Identities(Supplier<PolicyDocument> documents, MeterRegistry meters, Clock clock, RemoteKeys.Intervals intervals) {
+        this.documents = documents;
+        this.meters = meters;
+        this.clock = clock;
+        this.intervals = intervals;
+    }
+
+    /** Starts downloading the keys that the current document needs, and stops downloading all others. */
+    public synchronized void update() {
+        PolicyDocument document = documents.get();
+        if (closed || document == null || current.isFor(document)) {
+            return;
+        }
+        Verifiers next = current.next(document, intervals);
+        if (current.byLimit().isEmpty() && !next.byLimit().isEmpty()) {
+            Gauge.builder("redtier.limit.tokens.cached", cache, VerifiedTokens::size)
+                    .register(meters);
+        }
+        previous = current;
+        current = next;
+        previous.remote().forEach((download, keys) -> {
+            if (!next.remote().containsKey(download)) {
+                keys.close();
+            }
+        });
+    }
+
+    /** Waits until each issuer's first download has succeeded or failed, but no longer than {@code timeout}. */
+    public void awaitKeys(Duration timeout) {
+        update();
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try {
+            for (RemoteKeys keys : current.remote().values()) {
+                keys.awaitFirstAttempt(deadline);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns, by issuer, why the last attempt to load its keys failed. */
+    public Map<String, String> keyErrors() {
+        Map<String, String> errors = new TreeMap<>();
+        current.byLimit().values().forEach(shared -> shared.verifier().addErrors(errors));
+        return errors;
+    }
+
+    /** Returns the lookup for one request. */
+    public Lookup of(PolicyDocument document, RequestAttributes request) {
+        return new Lookup(document, request);
+    }
+
+    /** Finds the identity of one request, once for consecutive limits with equal token settings. Not thread-safe. */
+    public final class Lookup {
+        private final PolicyDocument document;
+        private final RequestAttributes request;
+        private long lastVerifier;
+        private Identity last;
+
+        private Lookup(PolicyDocument document, RequestAttributes request) {
+            this.document = document;
+            this.request = request;
+        }
+
+        /** Returns the identity for a limit. May check a signature, so it must not be called on an event loop. */
+        public Identity verify(String limit) {
+            return find(limit, true);
+        }
+
+        /** Returns the identity for a limit, or null if the token has to be verified first. */
+        public Identity cached(String limit) {
+            return find(limit, false);
+        }
+
+        private Identity find(String limit, boolean mayVerify) {
+            Shared shared = verifiers(document).byLimit().get(limit);
+            if (shared == null) {
+                return Identity.unverified(TokenResult.KEYS_UNAVAILABLE);
+            }
+            if (last == null || lastVerifier != shared.id()) {
+                last = identity(shared, request, mayVerify);
+                lastVerifier = shared.id();
+                if (last != null) {
+                    count(last.result());
+                }
+            }
+            return last;
+        }
+    }
+
+    private Verifiers verifiers(PolicyDocument document) {
+        Verifiers known = current;
+        if (known.isFor(document)) {
+            return known;
+        }
+        update();
+        known = previous;
+        return known.isFor(document) ? known : current;
+    }
+
+    private Identity identity(Shared shared, RequestAttributes request, boolean mayVerify) {
+        String token = token(request.header(shared.settings().header()));
+        Identity unverifiable = unverifiable(token);
+        if (unverifiable != null) {
+            return unverifiable;
+        }
+        long now = clock.millis() / 1000;
+        VerifiedTokens.Key key = VerifiedTokens.Key.of(shared.id(), token);
+        Identity cached = cache.get(key, now);
+        if (cached != null || !mayVerify) {
+            return cached;
+        }
+        Verification verification = shared.verifier().verify(token, now);
+        cache.put(key, verification);
+        return verification.identity();
+    }
+
+    /** Returns the identity for a token that is missing or too large, and null for any other token. */
+    static Identity unverifiable(String token) {
+        if (token.isEmpty()) {
+            return Identity.ANONYMOUS;
+        }
+        return token.length() > MAX_TOKEN_LENGTH ? Identity.unverified(TokenResult.OVERSIZED) : null;
+    }
+
+    static String token(String header) {
+        return header.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? header.substring(BEARER.length()).strip()
+                : header;
+    }
+
+    private void count(TokenResult result) {
+        @SuppressWarnings("EnumOrdinal")
+        int index = result.ordinal();
+        Counter counter = counters.get(index);
+        if (counter == null) {
+            counter = meters.counter("redtier.limit.tokens", "result", result.label());
+            counters.set(index, counter);
+        }
+        counter.increment();
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        current.remote().values().forEach(RemoteKeys::close);
+    }
+}

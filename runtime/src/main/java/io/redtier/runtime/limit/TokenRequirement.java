@@ -1,0 +1,56 @@
+package io.redtier.runtime.limit;
+
+import io.redtier.runtime.document.JwtEntry;
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.LimitEntry.KeyPart;
+import io.redtier.runtime.document.LimitEntry.Response;
+import io.redtier.runtime.identity.Identity;
+import java.time.Duration;
+import java.util.List;
+
+/** Implements {@code onInvalidToken: Reject}. Pure functions. */
+final class TokenRequirement {
+    private static final int UNAUTHORIZED = 401;
+
+    private TokenRequirement() {}
+
+    /** Returns whether a limit rejects a request because of its token. A limit for anonymous requests never does. */
+    static boolean rejects(LimitEntry limit, Identity identity) {
+        if (limit.jwt() == null
+                || limit.jwt().onInvalidToken() != JwtEntry.OnInvalidToken.Reject
+                || Boolean.FALSE.equals(limit.when().authenticated())) {
+            return false;
+        }
+        return !identity.isVerified() || LimitKey.matches(limit.when(), identity) && lacksClaim(limit, identity);
+    }
+
+    private static boolean lacksClaim(LimitEntry limit, Identity identity) {
+        for (KeyPart part : limit.key()) {
+            if (part.from() == KeyPart.Source.Claim
+                    && identity.values(part.name()).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the limit that takes the place of {@code limit} for such a request. It allows nothing, so shadow mode,
+     * metrics and top keys treat the rejection like any other.
+     */
+    static LimitEntry rejection(LimitEntry limit) {
+        return new LimitEntry(
+                        limit.cluster(),
+                        limit.policy(),
+                        limit.keyPrefix(),
+                        limit.mode(),
+                        LimitEntry.Algorithm.FixedWindow,
+                        new LimitEntry.Rate(0, Duration.ofSeconds(1), null),
+                        List.of(new KeyPart(KeyPart.Source.ClientIp, null)),
+                        limit.when(),
+                        1,
+                        new Response(UNAUTHORIZED, Response.Headers.None),
+                        limit.onRedisFailure())
+                .withJwt(limit.jwt());
+    }
+}
