@@ -40,7 +40,12 @@ public final class HttpConnections implements Operation, AutoCloseable {
 
     /** Fails if the answer is not 200. */
     public void get(String target, String user) throws IOException {
-        int status = status(target, user);
+        getWithHeaders(target, userHeader(user));
+    }
+
+    /** Fails if the answer is not 200. Each line of {@code headers} ends with CRLF. */
+    public void getWithHeaders(String target, String headers) throws IOException {
+        int status = send(target, headers);
         if (status != OK) {
             throw new IOException("port " + port + " answered " + status + " to GET " + target);
         }
@@ -48,6 +53,14 @@ public final class HttpConnections implements Operation, AutoCloseable {
 
     /** The status of the answer, which is read to its end. */
     public int status(String target, String user) throws IOException {
+        return send(target, userHeader(user));
+    }
+
+    private static String userHeader(String user) {
+        return "X-User-Id: " + user + "\r\n";
+    }
+
+    private int send(String target, String headers) throws IOException {
         Connection connection = idle.poll();
         if (connection == null) {
             Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
@@ -59,7 +72,7 @@ public final class HttpConnections implements Operation, AutoCloseable {
             connection
                     .socket()
                     .getOutputStream()
-                    .write(("GET " + target + " HTTP/1.1\r\nHost: bench\r\nX-User-Id: " + user + "\r\n\r\n")
+                    .write(("GET " + target + " HTTP/1.1\r\nHost: bench\r\n" + headers + "\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
             String first = line(connection.in());
             kept = skipRest(connection.in());

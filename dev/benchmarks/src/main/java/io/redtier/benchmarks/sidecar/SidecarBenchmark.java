@@ -52,8 +52,19 @@ public final class SidecarBenchmark implements Callable<Integer> {
     private static final String SIDECAR = "sidecar";
     private static final String NGINX = "nginx";
 
-    @Option(names = "--quick", description = "Short rounds: about six minutes in all.")
+    @Option(names = "--quick", description = "Short rounds: about seven minutes in all.")
     private boolean quick;
+
+    /** The parts that can run alone. */
+    private enum Part {
+        TOKENS
+    }
+
+    @Option(names = "--only", paramLabel = "tokens", description = "Only the limit by claim, and memory with tokens.")
+    private Part only;
+
+    @Option(names = "--tokens", paramLabel = "N", description = "Number of distinct tokens. Default: 1000000, or 150000 with --quick.")
+    private Long distinctTokens;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
     private Path json;
@@ -72,11 +83,15 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     public static void main(String[] arguments) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
-        System.exit(new CommandLine(new SidecarBenchmark()).execute(arguments));
+        System.exit(new CommandLine(new SidecarBenchmark()).setCaseInsensitiveEnumValuesAllowed(true).execute(arguments));
     }
 
     @Override
     public Integer call() throws Exception {
+        if (only != null && page != null) {
+            System.err.println("--page replaces the whole table of results; remove --only or --page");
+            return CommandLine.ExitCode.USAGE;
+        }
         // Fails now if there is no place for the results, not after many minutes.
         String before = page == null ? "" : Page.filled(Files.readString(page), COMMAND, "");
         Effort effort = quick
@@ -87,11 +102,31 @@ public final class SidecarBenchmark implements Callable<Integer> {
         try (RedisProcess redis = new RedisProcess();
                 Servers servers = new Servers(folder, jar)) {
             Server app = servers.origin();
+            report.sayMachine(redis);
+            if (only == null) {
+                compare(report, effort, servers, app, redis);
+            }
+            TokenContests tokens = new TokenContests(report, servers, app, redis);
+            tokens.throughput(quick);
+            tokens.memory(distinctTokens != null ? distinctTokens : quick ? 150_000 : 1_000_000);
+        } finally {
+            delete(folder);
+        }
+        if (json != null) {
+            report.write(json);
+        }
+        if (page != null) {
+            Files.writeString(
+                    page, Page.filled(before, COMMAND, Page.table(report.results(), Report.machine(report.raw()))));
+        }
+        return 0;
+    }
+
+    private void compare(Report report, Effort effort, Servers servers, Server app, RedisProcess redis) throws Exception {
             Server bare = servers.sidecar("bare", app, null);
             Server sidecar = servers.sidecar("sidecar", app, document(redis));
             Server unlimited = servers.sidecar("unlimited", app, document(redis, Map.of()));
             Server other = nginx == null ? null : servers.nginx(nginx, app);
-            report.sayMachine(redis);
             if (other == null) {
                 report.say("no nginx: it is left out");
             }
@@ -116,17 +151,6 @@ public final class SidecarBenchmark implements Callable<Integer> {
             Contest distinct = distinct(effort, sidecar);
             report.raw(distinct);
             memory(report, "sidecar-memory-distinct-keys", distinct, sidecar);
-        } finally {
-            delete(folder);
-        }
-        if (json != null) {
-            report.write(json);
-        }
-        if (page != null) {
-            Files.writeString(
-                    page, Page.filled(before, COMMAND, Page.table(report.results(), Report.machine(report.raw()))));
-        }
-        return 0;
     }
 
     private static void warmUp(Server server, String path, Effort effort) throws IOException {
@@ -221,22 +245,26 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     /** A limit for each user that is never reached, and caches for {@code /cached/} and {@code /near/}. */
     static PolicyDocument document(RedisProcess redis) {
-        LimitEntry limit = new LimitEntry(
+        LimitEntry.KeyPart user = new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "X-User-Id");
+        return document(redis, Map.of("per-user", limit("per-user", user, LimitEntry.When.ALWAYS)));
+    }
+
+    /** Returns a limit that is never reached. */
+    static LimitEntry limit(String name, LimitEntry.KeyPart key, LimitEntry.When when) {
+        return new LimitEntry(
                 CLUSTER,
                 "bench/limits",
-                "rl:bench:limits:per-user:",
+                "rl:bench:limits:" + name + ":",
                 LimitEntry.Mode.Enforce,
                 LimitEntry.Algorithm.TokenBucket,
                 new LimitEntry.Rate(1_000_000, Duration.ofSeconds(1), 1_000_000L),
-                List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "X-User-Id")),
-                LimitEntry.When.ALWAYS,
+                List.of(key), when,
                 1,
                 new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
                 LimitEntry.OnRedisFailure.Allow);
-        return document(redis, Map.of("per-user", limit));
     }
 
-    private static PolicyDocument document(RedisProcess redis, Map<String, LimitEntry> limits) {
+    static PolicyDocument document(RedisProcess redis, Map<String, LimitEntry> limits) {
         return PolicyDocument.of(
                         new Workload("bench", "Deployment", "bench"),
                         Map.of(
