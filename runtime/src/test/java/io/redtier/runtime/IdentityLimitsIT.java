@@ -29,8 +29,8 @@ class IdentityLimitsIT {
     private static final SigningKey OTHER = SigningKey.generate("one", "ES256");
     private static final String BY_SUB = "'key': [{'from': 'Claim', 'name': 'sub'}], ";
     private static final String ANONYMOUS = "%anonymous:192.0.2.1";
-    private static final String JWT = "'jwt': {'issuers': [" + issuer(KeyServer.ISSUER, jwks(KEY)) + ", "
-            + issuer("partner", jwks(OTHER)) + "]}";
+    private static final String JWT =
+            "'jwt': {'issuers': [" + issuer(KeyServer.ISSUER, jwks(KEY)) + ", " + issuer("partner", jwks(OTHER)) + "]}";
     private static final String REJECTING = JWT.replace("{'issuers'", "{'onInvalidToken': 'Reject', 'issuers'");
     /** As {@code printf abc | sha256sum} prints it. */
     private static final String HASH_OF_ABC = "sha256:ba7816bf8f01cfea414140de5dae2223";
@@ -49,9 +49,12 @@ class IdentityLimitsIT {
         RequestAttributes forged = request(OTHER.sign(payload("'sub': 'ann'")));
 
         assertThat(Stream.of(forged, request(""), forged).map(this::allowed)).containsExactly(true, true, false);
-        assertThat(Stream.of(1, 2, 3).map(id -> allowed(signed("'sub': 'ann', 'jti': " + id)))).containsExactly(true, true, false);
+        assertThat(Stream.of(1, 2, 3).map(id -> allowed(signed("'sub': 'ann', 'jti': " + id))))
+                .containsExactly(true, true, false);
         assertThat(allowed(signed("'sub': 'bob'"))).isTrue();
-        assertThat(meters.counter("redtier.limit.tokens", "result", "bad_signature").count()).isEqualTo(2);
+        assertThat(meters.counter("redtier.limit.tokens", "result", "bad_signature")
+                        .count())
+                .isEqualTo(2);
     }
 
     @Test
@@ -74,8 +77,10 @@ class IdentityLimitsIT {
 
         assertThat(names(signed("'sub': 'ann', 'roles': ['user', 'admin']"))).containsExactly("admin", "member");
         assertThat(names(signed("'sub': 'bob', 'roles': 'administrator'"))).containsExactly("member");
-        assertThat(names(request(OTHER.sign(payload("'sub': 'eve', 'roles': 'admin'"))))).containsExactly("guest");
-        assertThat(meters.counter("redtier.limit.tokens", "result", "valid").count()).isEqualTo(2);
+        assertThat(names(request(OTHER.sign(payload("'sub': 'eve', 'roles': 'admin'")))))
+                .containsExactly("guest");
+        assertThat(meters.counter("redtier.limit.tokens", "result", "valid").count())
+                .isEqualTo(2);
     }
 
     @Test
@@ -90,8 +95,15 @@ class IdentityLimitsIT {
             assertThat(RateLimitProblem.of(decision).name()).isEqualTo("token-required");
         }
         assertThat(allowed(signed("'sub': 'ann'"))).isTrue();
-        assertThat(allowed(RequestAttributes.builder().method("GET").path("/login").build())).isTrue();
-        assertThat(allowed(RequestAttributes.builder().method("OPTIONS").path("/api/x").preflight(true).build())).isTrue();
+        assertThat(allowed(
+                        RequestAttributes.builder().method("GET").path("/login").build()))
+                .isTrue();
+        assertThat(allowed(RequestAttributes.builder()
+                        .method("OPTIONS")
+                        .path("/api/x")
+                        .preflight(true)
+                        .build()))
+                .isTrue();
         assertThat(keys()).singleElement().asString().contains("{ann}");
     }
 
@@ -108,9 +120,12 @@ class IdentityLimitsIT {
 
     @Test
     void stillRejectsWithoutRedis() {
-        redtier = Redtier.builder().document(TokenPolicies.document("127.0.0.1:1", Map.of("user", BY_SUB + REJECTING))).build();
+        redtier = Redtier.builder()
+                .document(TokenPolicies.document("127.0.0.1:1", Map.of("user", BY_SUB + REJECTING)))
+                .build();
 
-        assertThat(RateLimitProblem.of(redtier.limiter().check(request(""))).status()).isEqualTo(401);
+        assertThat(RateLimitProblem.of(redtier.limiter().check(request(""))).status())
+                .isEqualTo(401);
         assertThat(allowed(signed("'sub': 'ann'"))).isTrue();
     }
 
@@ -119,16 +134,22 @@ class IdentityLimitsIT {
         start(Map.of("user", BY_SUB + JWT));
         String token = KEY.sign(payload("'sub': 'ann'"));
         Thread[] lastReader = new Thread[1];
-        RequestAttributes request = RequestAttributes.builder().method("GET").path("/").headers(name -> {
+        RequestAttributes request = RequestAttributes.builder()
+                .method("GET")
+                .path("/")
+                .headers(name -> {
                     lastReader[0] = Thread.currentThread();
                     return name.equals("Authorization") ? token : "";
-                }).build();
+                })
+                .build();
 
-        Decision first = redtier.asyncLimiter().check(request).toCompletableFuture().join();
+        Decision first =
+                redtier.asyncLimiter().check(request).toCompletableFuture().join();
         assertThat(first.limits().get(0).subject()).isEqualTo("ann");
         assertThat(lastReader[0]).isNotSameAs(Thread.currentThread());
 
-        Decision second = redtier.asyncLimiter().check(request).toCompletableFuture().join();
+        Decision second =
+                redtier.asyncLimiter().check(request).toCompletableFuture().join();
         assertThat(second.limits().get(0).remaining()).isZero();
         assertThat(lastReader[0]).as("a cached token needs no other thread").isSameAs(Thread.currentThread());
     }
@@ -138,29 +159,40 @@ class IdentityLimitsIT {
         start(Map.of("key", "'key': [{'from': 'Header', 'name': 'X-API-Key', 'secret': true}]"));
         RateLimiter limiter = redtier.limiter();
 
-        assertThat(subjects(RequestAttributes.builder().header("X-API-Key", "abc").build())).containsExactly(HASH_OF_ABC);
+        assertThat(subjects(
+                        RequestAttributes.builder().header("X-API-Key", "abc").build()))
+                .containsExactly(HASH_OF_ABC);
         assertThat(limiter.check("key", "abc", 1).limits().get(0).remaining()).isZero();
-        assertThat(redtier.asyncLimiter().check("key", "abc", 1).toCompletableFuture().join().allowed()).isFalse();
+        assertThat(redtier.asyncLimiter()
+                        .check("key", "abc", 1)
+                        .toCompletableFuture()
+                        .join()
+                        .allowed())
+                .isFalse();
         assertThat(limiter.explain("key", HASH_OF_ABC).toString()).contains("{" + HASH_OF_ABC + "}");
         assertThat(limiter.explain("key", "abc").toString()).contains("{" + HASH_OF_ABC + "}");
         assertThat(keys()).singleElement().asString().startsWith("rl:key:{" + HASH_OF_ABC + "}:");
-        assertThat(limiter.check("key", HASH_OF_ABC, 1).allowed()).as("a hash is no credential").isTrue();
+        assertThat(limiter.check("key", HASH_OF_ABC, 1).allowed())
+                .as("a hash is no credential")
+                .isTrue();
     }
 
     @Test
     void anUnmarkedCredentialKeepsTheRedisKeyOfVersion020() {
         start(Map.of("key", "'key': [{'from': 'Header', 'name': 'X-API-Key'}]"));
 
-        redtier.limiter().check(RequestAttributes.builder().header("X-API-Key", "abc").build());
+        redtier.limiter()
+                .check(RequestAttributes.builder().header("X-API-Key", "abc").build());
 
-        assertThat(keys()).containsExactly("rl:key:{abc}:f3600000-" + Integer.toHexString("Header=X-API-Key".hashCode()));
+        assertThat(keys())
+                .containsExactly("rl:key:{abc}:f3600000-" + Integer.toHexString("Header=X-API-Key".hashCode()));
     }
 
     private void start(Map<String, String> limits) {
         redtier = Redtier.builder()
                 .document(TokenPolicies.document(REDIS.server().address(), limits))
                 .meterRegistry(meters)
-                .commandTimeout(Duration.ofSeconds(30))
+                .commandTimeout(Duration.ofSeconds(10))
                 .build();
     }
 
@@ -169,7 +201,12 @@ class IdentityLimitsIT {
     }
 
     private static RequestAttributes request(String token) {
-        return RequestAttributes.builder().method("GET").path("/api/x").clientIp("192.0.2.1").header("Authorization", "Bearer " + token).build();
+        return RequestAttributes.builder()
+                .method("GET")
+                .path("/api/x")
+                .clientIp("192.0.2.1")
+                .header("Authorization", "Bearer " + token)
+                .build();
     }
 
     private boolean allowed(RequestAttributes request) {

@@ -45,7 +45,10 @@ class IdentityMockTest {
                 .contains("spec.jwt.issuers[0].jwksSecretRef", "kubectl label secret keys");
 
         Map<String, String> allowed = Map.of("redtier.io/use", "allowed");
-        secret(namespace, allowed, "{'keys': [{'kty': 'RSA', 'kid': 'one', 'd': 'private'}, {'kty': 'oct', 'k': 'shared'}]}");
+        secret(
+                namespace,
+                allowed,
+                "{'keys': [{'kty': 'RSA', 'kid': 'one', 'd': 'private'}, {'kty': 'oct', 'k': 'shared'}]}");
         PolicyDocument first = world.published(namespace);
         assertThat(keys(first)).isEqualTo("{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"one\"}]}");
         assertThat(first.limits().get("per-ip").jwt()).isNull();
@@ -53,12 +56,18 @@ class IdentityMockTest {
         condition(namespace, "Enforced", "Enforced");
 
         secret(namespace, allowed, "{'keys': [{'kty': 'RSA', 'kid': 'two'}]}");
-        assertThat(keys(world.published(namespace, first.generation() + 1))).contains("two").doesNotContain("one");
+        assertThat(keys(world.published(namespace, first.generation() + 1)))
+                .contains("two")
+                .doesNotContain("one");
         condition(namespace, "Enforced", "NotYetLoaded");
 
         secret(namespace, allowed, "hunter2");
-        assertThat(condition(namespace, "Accepted", "Invalid")).contains("has no RSA").doesNotContain("hunter2");
-        assertThat(keys(world.document(namespace))).as("the previous keys stay in effect").contains("two");
+        assertThat(condition(namespace, "Accepted", "Invalid"))
+                .contains("has no RSA")
+                .doesNotContain("hunter2");
+        assertThat(keys(world.document(namespace)))
+                .as("the previous keys stay in effect")
+                .contains("two");
     }
 
     @Test
@@ -74,7 +83,8 @@ class IdentityMockTest {
         assertThat(condition(namespace, "IssuerKeysUnavailable", "KeysNotLoaded"))
                 .startsWith("api-new cannot load the keys of " + ISSUER + ": the response has status 404");
         assertThat(condition(namespace, "Enforced", "InstancesTooOld"))
-                .isEqualTo("upgrade the Redtier library or sidecar of api-old: too old to apply spec.limits.per-user (jwt)");
+                .isEqualTo(
+                        "upgrade the Redtier library or sidecar of api-old: too old to apply spec.limits.per-user (jwt)");
         world.event(namespace, "api", "InstancesTooOld", "api-old");
 
         report("api-old", document, Features.SUPPORTED, Map.of());
@@ -92,7 +102,8 @@ class IdentityMockTest {
         assertThat(condition(namespace, "DoubtfulValues", "CorrectTheSpec")).contains("spec.jwt: has no effect");
 
         policy(namespace, "jwksUrl: 'http://login.example.com/keys'", "{from: Claim, name: sub}");
-        assertThat(condition(namespace, "Accepted", "Invalid")).containsOnlyOnce("spec.jwt.issuers[0].jwksUrl: is not allowed");
+        assertThat(condition(namespace, "Accepted", "Invalid"))
+                .containsOnlyOnce("spec.jwt.issuers[0].jwksUrl: is not allowed");
     }
 
     private String condition(String namespace, String type, String reason) {
@@ -104,7 +115,9 @@ class IdentityMockTest {
     }
 
     private void policy(String namespace, String source, String keyPart) {
-        world.client().resource(Serialization.unmarshal("""
+        world.client()
+                .resource(Serialization.unmarshal(
+                        """
                 metadata: {namespace: %s, name: api}
                 spec:
                   clusterRef: {name: redis}
@@ -114,20 +127,41 @@ class IdentityMockTest {
                     per-ip: {algorithm: FixedWindow, rate: {limit: 9, window: 1m}, key: [{from: ClientIp}]}
                     per-user: {algorithm: FixedWindow, rate: {limit: 5, window: 1m}, key: [%s]}
                 """.formatted(namespace, ISSUER, source, keyPart), RateLimitPolicy.class))
-                .fieldManager("kubectl").forceConflicts().serverSideApply();
+                .fieldManager("kubectl")
+                .forceConflicts()
+                .serverSideApply();
     }
 
     private void secret(String namespace, Map<String, String> labels, String content) {
         byte[] json = content.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        world.client().resource(new SecretBuilder()
-                        .withNewMetadata().withNamespace(namespace).withName("keys").withLabels(labels).endMetadata()
+        world.client()
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withNamespace(namespace)
+                        .withName("keys")
+                        .withLabels(labels)
+                        .endMetadata()
                         .addToData("jwks.json", Base64.getEncoder().encodeToString(json))
                         .build())
-                .fieldManager("kubectl").forceConflicts().serverSideApply();
+                .fieldManager("kubectl")
+                .forceConflicts()
+                .serverSideApply();
     }
 
     private void report(String instance, PolicyDocument document, Set<String> features, Map<String, String> keyErrors) {
-        InstanceReport report = new InstanceReport(instance, document.generation(), document.revision(), null, Map.of(), Map.of(), Set.of(), List.of(), Map.of(), null, features, keyErrors);
+        InstanceReport report = new InstanceReport(
+                instance,
+                document.generation(),
+                document.revision(),
+                null,
+                Map.of(),
+                Map.of(),
+                Set.of(),
+                List.of(),
+                Map.of(),
+                null,
+                features,
+                keyErrors);
         try (Jedis redis = world.redis().connect()) {
             redis.hset(KeySchema.reportsKey(document.workload()), instance, report.write());
         }

@@ -22,6 +22,7 @@ import io.redtier.runtime.cache.CacheWorkers;
 import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
 import io.redtier.runtime.limit.LimitSemaphore;
@@ -43,6 +44,7 @@ import io.redtier.runtime.writebehind.PolicyWriteBehind;
 import io.redtier.runtime.writebehind.PreviousWriteLocations;
 import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,7 @@ import org.slf4j.LoggerFactory;
 /** Connects the parts of one {@link Redtier}, and creates its caches, locks and queues. Thread-safe; to be closed. */
 public final class HandleFactory implements AutoCloseable {
     private static final long FILE_INTERVAL_SECONDS = 2;
+    private static final Duration FIRST_KEYS_TIMEOUT = Duration.ofSeconds(3);
 
     private final ObjectMapper json;
     /** For cached values: reads sets in their order. */
@@ -70,6 +73,7 @@ public final class HandleFactory implements AutoCloseable {
     private final PolicyStore policies;
     private final CacheWorkers cacheWorkers;
     private final PreviousWriteLocations earlier = new PreviousWriteLocations();
+    private final Identities identities;
     private final ScriptedRateLimiter limiter;
     private final Map<CacheHandle, PolicyCache<?>> caches = new ConcurrentHashMap<>();
     private final Map<CacheHandle, CacheSteps<?>> steps = new ConcurrentHashMap<>();
@@ -96,8 +100,12 @@ public final class HandleFactory implements AutoCloseable {
         this.backgroundTasks = new BackgroundTasks(time);
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
         this.cacheWorkers = new CacheWorkers(policies, time);
-        this.limiter =
-                new ScriptedRateLimiter(policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations);
+        this.identities = new Identities(() -> policies.current().document(), meters, time.clock());
+        this.limiter = new ScriptedRateLimiter(
+                policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations, identities);
+        backgroundTasks.running.add(identities);
+        policies.addListener(document -> identities.update());
+        policies.reports().keyErrors(identities::keyErrors);
         backgroundTasks.running.add(limiter.heldPermits());
         backgroundTasks.running.add(cacheWorkers);
         policies.addListener(document -> earlier.follow(policies.current()));
@@ -105,6 +113,11 @@ public final class HandleFactory implements AutoCloseable {
 
     public PolicyStore policies() {
         return policies;
+    }
+
+    /** Gives the first download of token issuers' keys a moment, so that the first requests find the keys. */
+    public void awaitIssuerKeys() {
+        identities.awaitKeys(FIRST_KEYS_TIMEOUT);
     }
 
     public RateLimiter limiter() {

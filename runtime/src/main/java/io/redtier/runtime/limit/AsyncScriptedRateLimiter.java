@@ -47,8 +47,9 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
         return operations.run(
                 () -> {
                     ActivePolicy active = limiter.active();
-                    return GatewayTickets.redeemAsync(
-                                    operations.calls(), active, request, limiter.matching(active, request))
+                    return matching(active, request)
+                            .thenCompose(
+                                    calls -> GatewayTickets.redeemAsync(operations.calls(), active, request, calls))
                             .thenCompose(calls -> decide(active, LimitDecider.pending(active, calls)));
                 },
                 this::release);
@@ -84,6 +85,14 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
     @Override
     public Set<String> costHeaders() {
         return limiter.costHeaders();
+    }
+
+    /** Verifies a token that is not cached on another thread, because the caller may be an event loop. */
+    private CompletableFuture<List<LimitCall>> matching(ActivePolicy active, RequestAttributes request) {
+        List<LimitCall> calls = limiter.matchingIfCached(active, request);
+        return calls != null
+                ? CompletableFuture.completedFuture(calls)
+                : CompletableFuture.supplyAsync(() -> limiter.matching(active, request), operations.callbacks());
     }
 
     /** Asks one place after the other, mostly one. */

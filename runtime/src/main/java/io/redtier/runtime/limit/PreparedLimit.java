@@ -35,6 +35,9 @@ final class PreparedLimit {
     /** Null unless the limit has plans or overrides. */
     private final PlanRates rates;
 
+    /** Null unless the limit rejects requests without a valid token. */
+    private final PreparedLimit tokenRejection;
+
     private final byte[] argument;
     private final List<byte[]> countArguments;
 
@@ -68,6 +71,9 @@ final class PreparedLimit {
                 ? new PlanRates(
                         policy, rate -> new PreparedLimit(name, policy.withOnlyRate(rate), paths, periods, HAS_PLANS))
                 : null;
+        this.tokenRejection = further == null && TokenRequirement.isRequired(policy)
+                ? new PreparedLimit(name, TokenRequirement.rejection(policy))
+                : null;
     }
 
     String name() {
@@ -80,6 +86,11 @@ final class PreparedLimit {
 
     List<PathPattern> paths() {
         return paths;
+    }
+
+    /** Returns the call that rejects a request for its token. */
+    LimitCall rejectToken(String subject) {
+        return new LimitCall(tokenRejection, subject, 1);
     }
 
     /** Returns the call that counts a request to which this limit applies. */

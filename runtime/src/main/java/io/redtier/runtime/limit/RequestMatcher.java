@@ -34,8 +34,7 @@ final class RequestMatcher {
                 return null;
             }
             if (TokenRequirement.rejects(limit.policy(), identity)) {
-                PreparedLimit rejection = new PreparedLimit(limit.name(), TokenRequirement.rejection(limit.policy()));
-                calls.add(new LimitCall(rejection, LimitKey.anonymous(request), 1));
+                calls.add(limit.rejectToken(LimitKey.anonymous(request)));
             } else if (LimitKey.matches(limit.policy().when(), identity)) {
                 String subject = LimitKey.subject(limit.policy(), request, template.get(), identity);
                 calls.add(limit.call(subject, request, identity));

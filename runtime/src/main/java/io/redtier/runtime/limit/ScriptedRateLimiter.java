@@ -8,6 +8,8 @@ import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.identity.Identity;
 import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Finds the limits that apply to a request, and has the {@link LimitDecider} decide them. Thread-safe. */
 public final class ScriptedRateLimiter implements RateLimiter {
@@ -24,6 +27,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
     private final PreparedLimits prepared;
     private final DecisionMeters meters;
     private final LimitDecider decider;
+    private final Identities identities;
     private final boolean takesPermits;
     /** For checks by name; null selects the default rate. */
     private final String plan;
@@ -34,17 +38,20 @@ public final class ScriptedRateLimiter implements RateLimiter {
      * @param rejectedKeys counts rejected subjects
      * @param time     for decisions without Redis, and for renewing permits
      * @param operations runs the calls that must not block
+     * @param identities verifies the tokens of requests
      */
     public ScriptedRateLimiter(
             PolicyStore policies,
             MeterRegistry meters,
             RejectedKeys rejectedKeys,
             Time time,
-            AsyncOperations operations) {
+            AsyncOperations operations,
+            Identities identities) {
         this.policies = policies;
         this.prepared = new PreparedLimits(CalendarPeriods.clockOf(time));
         this.meters = new DecisionMeters(meters, rejectedKeys);
         this.decider = new LimitDecider(policies, prepared, operations, meters, time);
+        this.identities = identities;
         this.takesPermits = false;
         this.plan = null;
     }
@@ -55,6 +62,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         this.prepared = base.prepared;
         this.meters = base.meters;
         this.decider = base.decider;
+        this.identities = base.identities;
         this.takesPermits = takesPermits;
         this.plan = plan;
     }
@@ -174,7 +182,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
     @Override
     public LimitExplanation explain(String limit, String subject) {
         ActivePolicy active = policies.current();
-        LimitCall call = single(active, limit, subject, active.limit(limit).cost());
+        LimitCall call = single(active, limit, subject, active.limit(limit).cost(), true);
         Decision decision = decider.decide(active, List.of(call), Mode.PEEK);
         String key = call.limit().key(call.subject());
         Integer slot = active.redis(call.policy().cluster()).slotOf(key);
@@ -211,10 +219,26 @@ public final class ScriptedRateLimiter implements RateLimiter {
         return prepared.costHeaders(policies.current());
     }
 
+    /** Returns the calls for a request. May check the signature of its token, so it must not run on an event loop. */
     List<LimitCall> matching(ActivePolicy active, RequestAttributes request) {
+        Identities.Lookup lookup = identities.of(active.document(), request);
+        return matching(active, request, limit -> lookup.verify(limit.name()));
+    }
+
+    /** Returns the calls for a request, or null if its token has to be verified first. */
+    List<LimitCall> matchingIfCached(ActivePolicy active, RequestAttributes request) {
+        Identities.Lookup lookup = identities.of(active.document(), request);
+        return matching(active, request, limit -> lookup.cached(limit.name()));
+    }
+
+    private List<LimitCall> matching(
+            ActivePolicy active, RequestAttributes request, Function<PreparedLimit, Identity> identity) {
         RequestPath path = RequestPath.of(request);
-        List<LimitCall> calls = RequestMatcher.calls(
-                prepared.candidates(active, request, path), request, path, limit -> Identity.ANONYMOUS);
+        List<LimitCall> calls =
+                RequestMatcher.calls(prepared.candidates(active, request, path), request, path, identity);
+        if (calls == null) {
+            return null;
+        }
         for (int i = calls.size() - 1; i >= 0; i--) {
             if (calls.get(i).limit().isConcurrency() && takesPermits) {
                 calls.set(i, withPermit(calls.get(i)));
@@ -226,6 +250,11 @@ public final class ScriptedRateLimiter implements RateLimiter {
     }
 
     LimitCall single(ActivePolicy active, String limit, String subject, long cost) {
+        return single(active, limit, subject, cost, false);
+    }
+
+    /** @param acceptsHash whether the subject of a limit with a secret key part may be hashed already */
+    private LimitCall single(ActivePolicy active, String limit, String subject, long cost, boolean acceptsHash) {
         if (subject == null || subject.isEmpty()) {
             throw new IllegalArgumentException(
                     "subject of limit \"" + limit + "\" is empty; pass the user or client to count");
@@ -235,8 +264,10 @@ public final class ScriptedRateLimiter implements RateLimiter {
                     "cost " + cost + " of limit \"" + limit + "\" is out of range; use 1 or more");
         }
         // Unknown names are refused by the policy, which knows the others.
-        active.limit(limit);
-        String counted = LimitKey.bounded(subject);
+        LimitEntry entry = active.limit(limit);
+        String counted = SecretValues.isSecret(entry) && !(acceptsHash && SecretValues.isHashed(subject))
+                ? SecretValues.hash(subject)
+                : LimitKey.bounded(subject);
         LimitCall call = new LimitCall(prepared.of(active).get(limit).select(counted, plan), counted, cost);
         if (!call.limit().isConcurrency()) {
             return call;

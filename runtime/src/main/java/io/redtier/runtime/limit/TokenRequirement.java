@@ -14,14 +14,17 @@ final class TokenRequirement {
 
     private TokenRequirement() {}
 
-    /** Returns whether a limit rejects a request because of its token. A limit for anonymous requests never does. */
+    /** Returns whether a limit requires a token. A limit for anonymous requests never does. */
+    static boolean isRequired(LimitEntry limit) {
+        return limit.jwt() != null
+                && limit.jwt().onInvalidToken() == JwtEntry.OnInvalidToken.Reject
+                && !Boolean.FALSE.equals(limit.when().authenticated());
+    }
+
+    /** Returns whether a limit rejects a request because of its token. */
     static boolean rejects(LimitEntry limit, Identity identity) {
-        if (limit.jwt() == null
-                || limit.jwt().onInvalidToken() != JwtEntry.OnInvalidToken.Reject
-                || Boolean.FALSE.equals(limit.when().authenticated())) {
-            return false;
-        }
-        return !identity.isVerified() || LimitKey.matches(limit.when(), identity) && lacksClaim(limit, identity);
+        return isRequired(limit)
+                && (!identity.isVerified() || LimitKey.matches(limit.when(), identity) && lacksClaim(limit, identity));
     }
 
     private static boolean lacksClaim(LimitEntry limit, Identity identity) {
@@ -47,7 +50,7 @@ final class TokenRequirement {
                         LimitEntry.Algorithm.FixedWindow,
                         new LimitEntry.Rate(0, Duration.ofSeconds(1), null),
                         List.of(new KeyPart(KeyPart.Source.ClientIp, null)),
-                        limit.when(),
+                        new LimitEntry.When(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false),
                         1,
                         new Response(UNAUTHORIZED, Response.Headers.None),
                         limit.onRedisFailure())

@@ -103,7 +103,9 @@ class KeyRotationIT {
         eventually(() -> assertThat(server.requests()).isEqualTo(1));
 
         assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.KEYS_UNAVAILABLE);
-        assertThat(identities.keyErrors()).as("the download has not timed out yet").isEmpty();
+        assertThat(identities.keyErrors())
+                .as("the download has not timed out yet")
+                .isEmpty();
     }
 
     @Test
@@ -135,7 +137,8 @@ class KeyRotationIT {
             eventually(() -> assertThat(identities.keyErrors().get(ISSUER)).contains("set caBundle"));
 
             document = document(url + ", 'caBundle': '-----BEGIN CERTIFICATE-----\\n"
-                    + Base64.getEncoder().encodeToString(store.getCertificate("mykey").getEncoded())
+                    + Base64.getEncoder()
+                            .encodeToString(store.getCertificate("mykey").getEncoded())
                     + "\\n-----END CERTIFICATE-----\\n'");
             eventually(() -> assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.VALID));
         }
@@ -143,9 +146,19 @@ class KeyRotationIT {
 
     private static KeyStore certificate(Path file) throws Exception {
         Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                        "-genkeypair", "-keyalg", "EC", "-dname", "CN=issuer", "-ext", "san=ip:127.0.0.1",
-                        "-storepass", "throwaway", "-keystore", file.toString())
+                        Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                .toString(),
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=issuer",
+                        "-ext",
+                        "san=ip:127.0.0.1",
+                        "-storepass",
+                        "throwaway",
+                        "-keystore",
+                        file.toString())
                 .start();
         assertThat(keytool.waitFor()).isZero();
         return KeyStore.getInstance(file.toFile(), "throwaway".toCharArray());
@@ -158,17 +171,26 @@ class KeyRotationIT {
     }
 
     private void start(Duration period, Duration minimum) {
-        identities = new Identities(() -> document, new SimpleMeterRegistry(), Clock.systemUTC(), new Intervals(period, minimum));
+        identities = new Identities(
+                () -> document, new SimpleMeterRegistry(), Clock.systemUTC(), new Intervals(period, minimum));
         identities.awaitKeys(PATIENCE);
     }
 
     private static PolicyDocument document(String source) {
-        return TokenPolicies.document("redis:1", Map.of("limit",
-                "'key': [{'from': 'Claim', 'name': 'sub'}], 'jwt': {'issuers': [" + TokenPolicies.issuer(ISSUER, source) + "]}"));
+        return TokenPolicies.document(
+                "redis:1",
+                Map.of(
+                        "limit",
+                        "'key': [{'from': 'Claim', 'name': 'sub'}], 'jwt': {'issuers': ["
+                                + TokenPolicies.issuer(ISSUER, source) + "]}"));
     }
 
     private Identities.Lookup lookup(String token) {
-        return identities.of(document, RequestAttributes.builder().header("Authorization", "Bearer " + token).build());
+        return identities.of(
+                document,
+                RequestAttributes.builder()
+                        .header("Authorization", "Bearer " + token)
+                        .build());
     }
 
     private TokenResult verify(String token) {

@@ -34,7 +34,7 @@ class TokenVerificationIT {
     private static final SigningKey RSA = SigningKey.generate("rsa", "RS256");
     private static final SigningKey EC = SigningKey.generate("ec", "ES256");
     private static final SigningKey ED = SigningKey.generate("ed", "EdDSA");
-    private static final long NOW = Instant.now().getEpochSecond();
+    private static final long NOW = 1_700_000_000;
     private static final String ANN = payload("'sub': 'ann'");
 
     private static KeyServer server;
@@ -67,7 +67,10 @@ class TokenVerificationIT {
                 arguments("ECDSA", EC.sign(ANN), TokenResult.VALID),
                 arguments("EdDSA", ED.sign(ANN), TokenResult.VALID),
                 arguments("no key ID", RSA.sign("{'alg': 'RS256'}", ANN), TokenResult.VALID),
-                arguments("several audiences", RSA.sign(ANN.replace("'shop-api'", "['x', 'shop-api']")), TokenResult.VALID),
+                arguments(
+                        "several audiences",
+                        RSA.sign(ANN.replace("'shop-api'", "['x', 'shop-api']")),
+                        TokenResult.VALID),
                 arguments("within the clock skew", RSA.sign(expiring(NOW - 59)), TokenResult.VALID),
                 arguments("expired", RSA.sign(expiring(NOW - 60)), TokenResult.EXPIRED),
                 arguments("no expiry", RSA.sign(ANN.replace("'exp'", "'iat'")), TokenResult.MALFORMED),
@@ -75,14 +78,26 @@ class TokenVerificationIT {
                 arguments("wrong audience", RSA.sign(ANN.replace("shop-api", "bank")), TokenResult.WRONG_AUDIENCE),
                 arguments("no audience", RSA.sign(ANN.replace("'aud'", "'azp'")), TokenResult.WRONG_AUDIENCE),
                 arguments("wrong issuer", RSA.sign(ANN.replace("login.", "other.")), TokenResult.UNKNOWN_ISSUER),
-                arguments("alg none", encode("{'alg': 'none'}") + "." + encode(ANN) + ".", TokenResult.UNSUPPORTED_ALGORITHM),
+                arguments(
+                        "alg none",
+                        encode("{'alg': 'none'}") + "." + encode(ANN) + ".",
+                        TokenResult.UNSUPPORTED_ALGORITHM),
                 arguments("the public key as a shared key", hmac(), TokenResult.UNSUPPORTED_ALGORITHM),
                 arguments("unknown key ID", RSA.sign("{'alg': 'RS256', 'kid': 'x'}", ANN), TokenResult.UNKNOWN_KEY),
                 arguments("another key with a known ID", foreign.sign(ANN), TokenResult.BAD_SIGNATURE),
-                arguments("a key in the token", foreign.sign("{'alg': 'ES256', 'jwk': " + foreign.jwk() + "}", ANN), TokenResult.BAD_SIGNATURE),
-                arguments("changed payload", parts[0] + "." + encode(payload("'sub': 'bob'")) + "." + parts[2], TokenResult.BAD_SIGNATURE),
+                arguments(
+                        "a key in the token",
+                        foreign.sign("{'alg': 'ES256', 'jwk': " + foreign.jwk() + "}", ANN),
+                        TokenResult.BAD_SIGNATURE),
+                arguments(
+                        "changed payload",
+                        parts[0] + "." + encode(payload("'sub': 'bob'")) + "." + parts[2],
+                        TokenResult.BAD_SIGNATURE),
                 arguments("no signature", parts[0] + "." + parts[1] + ".", TokenResult.BAD_SIGNATURE),
-                arguments("unknown critical header", RSA.sign("{'alg': 'RS256', 'crit': ['x'], 'x': 1}", ANN), TokenResult.BAD_SIGNATURE),
+                arguments(
+                        "unknown critical header",
+                        RSA.sign("{'alg': 'RS256', 'crit': ['x'], 'x': 1}", ANN),
+                        TokenResult.BAD_SIGNATURE),
                 arguments("a claim twice", RSA.sign(payload("'sub': 'a', 'sub': 'b'")), TokenResult.MALFORMED),
                 arguments("deep nesting", RSA.sign("[".repeat(5000) + "]".repeat(5000)), TokenResult.MALFORMED),
                 arguments("large", RSA.sign(payload("'x': '" + "x".repeat(11_000) + "'")), TokenResult.VALID),
@@ -110,16 +125,23 @@ class TokenVerificationIT {
                 'https://example.com/app': {'plan': 'pro'}, 'scope': 'read write', 'verified': true
                 """)));
 
-        assertThat(identity.claims()).isEqualTo(Map.of(
-                "sub", List.of("12345678901234567890"),
-                "realm_access.roles", List.of("a", "b"),
-                "https://example.com/app.plan", List.of("pro"),
-                "scope", List.of("read", "write"),
-                "verified", List.of("true")));
+        assertThat(identity.claims())
+                .isEqualTo(Map.of(
+                        "sub", List.of("12345678901234567890"),
+                        "realm_access.roles", List.of("a", "b"),
+                        "https://example.com/app.plan", List.of("pro"),
+                        "scope", List.of("read", "write"),
+                        "verified", List.of("true")));
     }
 
     private static Identity verify(String header) {
-        return identities.of(document, RequestAttributes.builder().header("Authorization", header).build()).verify("limit");
+        return identities
+                .of(
+                        document,
+                        RequestAttributes.builder()
+                                .header("Authorization", header)
+                                .build())
+                .verify("limit");
     }
 
     private static String expiring(long time) {

@@ -33,7 +33,8 @@ public final class TokenPolicies {
                                  'algorithm': 'FixedWindow', 'rate': {'limit': 2, 'window': '1h'}, %2$s}
                         """.formatted(limit.getKey(), limit.getValue()))
                 .collect(Collectors.joining(","));
-        return PolicyDocuments.read("""
+        return PolicyDocuments.read(
+                """
                 {'schemaVersion': 1, 'generation': 1,
                  'workload': {'namespace': 'shop', 'kind': 'Deployment', 'name': 'api'},
                  'clusters': {'shop/shop': {'mode': 'Standalone', 'endpoints': ['%s']}},

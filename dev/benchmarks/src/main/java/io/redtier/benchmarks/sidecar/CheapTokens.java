@@ -49,7 +49,8 @@ final class CheapTokens {
         for (int i = 0; i < primes.length; i++) {
             BigInteger prime = BigInteger.valueOf(primes[i]);
             BigInteger others = modulus.divide(prime);
-            privateExponents[i] = EXPONENT.modInverse(prime.subtract(BigInteger.ONE)).longValue();
+            privateExponents[i] =
+                    EXPONENT.modInverse(prime.subtract(BigInteger.ONE)).longValue();
             paddingResidues[i] = PADDING.mod(prime).longValue();
             coefficients[i] = others.multiply(others.modInverse(prime));
         }

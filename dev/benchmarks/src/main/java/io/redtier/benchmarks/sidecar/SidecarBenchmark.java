@@ -63,7 +63,10 @@ public final class SidecarBenchmark implements Callable<Integer> {
     @Option(names = "--only", paramLabel = "tokens", description = "Only the limit by claim, and memory with tokens.")
     private Part only;
 
-    @Option(names = "--tokens", paramLabel = "N", description = "Number of distinct tokens. Default: 1000000, or 150000 with --quick.")
+    @Option(
+            names = "--tokens",
+            paramLabel = "N",
+            description = "Number of distinct tokens. Default: 1000000, or 150000 with --quick.")
     private Long distinctTokens;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
@@ -83,7 +86,9 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     public static void main(String[] arguments) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
-        System.exit(new CommandLine(new SidecarBenchmark()).setCaseInsensitiveEnumValuesAllowed(true).execute(arguments));
+        System.exit(new CommandLine(new SidecarBenchmark())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
     }
 
     @Override
@@ -122,35 +127,36 @@ public final class SidecarBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private void compare(Report report, Effort effort, Servers servers, Server app, RedisProcess redis) throws Exception {
-            Server bare = servers.sidecar("bare", app, null);
-            Server sidecar = servers.sidecar("sidecar", app, document(redis));
-            Server unlimited = servers.sidecar("unlimited", app, document(redis, Map.of()));
-            Server other = nginx == null ? null : servers.nginx(nginx, app);
-            if (other == null) {
-                report.say("no nginx: it is left out");
-            }
-            // Programs on a JVM are compiled while they run; a contest warms up until that is done in this process
-            // alone.
-            warmUp(bare, "/limited/", effort);
-            for (String path : List.of("/limited/", "/cached/", "/near/")) {
-                warmUp(sidecar, path, effort);
-            }
-            warmUp(unlimited, Servers.UNLIMITED, effort);
-            Contest limited = contest("limited", "/limited/", effort, app, bare, sidecar, other);
-            throughput(report, "sidecar-limited", limited, other != null, OF_NGINX);
-            Contest cached = contest("limited and cached", "/cached/", effort, app, bare, sidecar, other);
-            throughput(report, "sidecar-cached", cached, other != null, OF_NGINX);
-            Contest near = contest("limited and cached in each process", "/near/", effort, app, bare, sidecar, other);
-            throughput(report, "sidecar-near-cached", near, other != null, OF_NGINX);
-            Contest memory = contest("cached in each process", Servers.UNLIMITED, effort, app, bare, unlimited, other);
-            throughput(report, "sidecar-near-cached-unlimited", memory, other != null, 1.0);
-            latency(report, "sidecar-cached", cached, "/cached/", effort, app, sidecar, other);
-            latency(report, "sidecar-limited", limited, "/limited/", effort, app, sidecar, other);
-            memory(report, "sidecar-memory", cached, sidecar);
-            Contest distinct = distinct(effort, sidecar);
-            report.raw(distinct);
-            memory(report, "sidecar-memory-distinct-keys", distinct, sidecar);
+    private void compare(Report report, Effort effort, Servers servers, Server app, RedisProcess redis)
+            throws Exception {
+        Server bare = servers.sidecar("bare", app, null);
+        Server sidecar = servers.sidecar("sidecar", app, document(redis));
+        Server unlimited = servers.sidecar("unlimited", app, document(redis, Map.of()));
+        Server other = nginx == null ? null : servers.nginx(nginx, app);
+        if (other == null) {
+            report.say("no nginx: it is left out");
+        }
+        // Programs on a JVM are compiled while they run; a contest warms up until that is done in this process
+        // alone.
+        warmUp(bare, "/limited/", effort);
+        for (String path : List.of("/limited/", "/cached/", "/near/")) {
+            warmUp(sidecar, path, effort);
+        }
+        warmUp(unlimited, Servers.UNLIMITED, effort);
+        Contest limited = contest("limited", "/limited/", effort, app, bare, sidecar, other);
+        throughput(report, "sidecar-limited", limited, other != null, OF_NGINX);
+        Contest cached = contest("limited and cached", "/cached/", effort, app, bare, sidecar, other);
+        throughput(report, "sidecar-cached", cached, other != null, OF_NGINX);
+        Contest near = contest("limited and cached in each process", "/near/", effort, app, bare, sidecar, other);
+        throughput(report, "sidecar-near-cached", near, other != null, OF_NGINX);
+        Contest memory = contest("cached in each process", Servers.UNLIMITED, effort, app, bare, unlimited, other);
+        throughput(report, "sidecar-near-cached-unlimited", memory, other != null, 1.0);
+        latency(report, "sidecar-cached", cached, "/cached/", effort, app, sidecar, other);
+        latency(report, "sidecar-limited", limited, "/limited/", effort, app, sidecar, other);
+        memory(report, "sidecar-memory", cached, sidecar);
+        Contest distinct = distinct(effort, sidecar);
+        report.raw(distinct);
+        memory(report, "sidecar-memory-distinct-keys", distinct, sidecar);
     }
 
     private static void warmUp(Server server, String path, Effort effort) throws IOException {
@@ -258,7 +264,8 @@ public final class SidecarBenchmark implements Callable<Integer> {
                 LimitEntry.Mode.Enforce,
                 LimitEntry.Algorithm.TokenBucket,
                 new LimitEntry.Rate(1_000_000, Duration.ofSeconds(1), 1_000_000L),
-                List.of(key), when,
+                List.of(key),
+                when,
                 1,
                 new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
                 LimitEntry.OnRedisFailure.Allow);

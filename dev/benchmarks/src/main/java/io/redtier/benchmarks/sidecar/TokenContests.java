@@ -42,7 +42,9 @@ final class TokenContests {
                 JwtEntry.OnInvalidToken.Reject);
         Map<String, LimitEntry> limits = Map.of(
                 "header", limit("header", new KeyPart(KeyPart.Source.Header, "X-User-Id")),
-                "claims", limit("claims", new KeyPart(KeyPart.Source.Claim, "sub")).withJwt(jwt));
+                "claims",
+                        limit("claims", new KeyPart(KeyPart.Source.Claim, "sub"))
+                                .withJwt(jwt));
         this.sidecar = servers.sidecar("tokens", app, SidecarBenchmark.document(redis, limits));
     }
 
@@ -52,7 +54,9 @@ final class TokenContests {
 
     /** Both limits get the same requests, with a user header and a token. Only the path differs. */
     void throughput(boolean quick) throws IOException {
-        List<String> headers = IntStream.range(0, USERS).mapToObj(user -> headers("user-" + user)).toList();
+        List<String> headers = IntStream.range(0, USERS)
+                .mapToObj(user -> headers("user-" + user))
+                .toList();
         try (HttpConnections connections = new HttpConnections(sidecar.port(), "", 1)) {
             Operation byHeader = random -> connections.getWithHeaders("/header", headers.get(random % USERS));
             Operation byClaim = random -> connections.getWithHeaders("/claims", headers.get(random % USERS));
@@ -64,9 +68,10 @@ final class TokenContests {
             Contest contest = new Contest("cached tokens", THREADS)
                     .with(BY_HEADER, byHeader)
                     .with(BY_CLAIM, byClaim)
-                    .run(quick
-                            ? new Effort(Duration.ofMillis(250), 14, Duration.ofMillis(400))
-                            : new Effort(Duration.ofSeconds(1), 20, Duration.ofSeconds(1)));
+                    .run(
+                            quick
+                                    ? new Effort(Duration.ofMillis(250), 14, Duration.ofMillis(400))
+                                    : new Effort(Duration.ofSeconds(1), 20, Duration.ofSeconds(1)));
             report.raw(contest);
             report.add("sidecar-claim-header", contest, BY_CLAIM, BY_HEADER, OF_HEADER);
         }
@@ -76,7 +81,8 @@ final class TokenContests {
     void memory(long count) throws IOException {
         AtomicLong sent = new AtomicLong();
         try (HttpConnections connections = new HttpConnections(sidecar.port(), "", 1)) {
-            Operation next = random -> connections.getWithHeaders("/claims", headers("distinct-" + sent.incrementAndGet()));
+            Operation next =
+                    random -> connections.getWithHeaders("/claims", headers("distinct-" + sent.incrementAndGet()));
             double perSecond = 0;
             for (long goal : new long[] {count / 4, count / 2, count}) {
                 perSecond = Load.run(next, THREADS, () -> sent.get() >= goal).opsPerSecond();
