@@ -76,9 +76,7 @@ public final class RateLimitHeaders {
     static boolean needsToken(Decision decision) {
         return !decision.allowed()
                 && decision.binding()
-                        .filter(limit -> limit.policy().jwt() != null
-                                && limit.policy().rate().allowsNothing()
-                                && limit.policy().response().status() == 401)
+                        .filter(limit -> limit.policy().demandsToken())
                         .isPresent();
     }
 

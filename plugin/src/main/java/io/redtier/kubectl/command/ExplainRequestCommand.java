@@ -121,6 +121,9 @@ final class ExplainRequestCommand extends ClusterCommand {
 
     private static Tree tree(RequestRules rules, Style style) {
         List<Tree> branches = new ArrayList<>();
+        rules.tokens()
+                .forEach(token ->
+                        branches.add(Tree.leaf("policy " + SafeText.of(token.policy()) + ": " + token.result())));
         rules.limits()
                 .forEach(limit -> branches.add(new Tree(
                         "limit " + style.strong(SafeText.of(limit.name())) + ": " + SafeText.of(limit.rate()),

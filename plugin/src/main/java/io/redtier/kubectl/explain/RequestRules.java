@@ -24,9 +24,13 @@ import java.util.Set;
  * @param host the request's host name if the workload is a rate limit service; otherwise null
  * @param limits that count it
  * @param cache null if none is for its path
+ * @param tokens the policies that read its token
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record RequestRules(String workload, String host, List<Limit> limits, Cache cache) {
+public record RequestRules(String workload, String host, List<Limit> limits, Cache cache, List<Token> tokens) {
+
+    /** Whether the token of the request is valid for a policy. */
+    public record Token(String policy, String result) {}
 
     /**
      * A limit that counts the request.
@@ -54,7 +58,10 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
                         .toList(),
                 CachePreview.of(document, method, target, headers)
                         .map(RequestRules::cache)
-                        .orElse(null));
+                        .orElse(null),
+                LimitPreview.tokens(document, request).entrySet().stream()
+                        .map(token -> new Token(token.getKey(), token.getValue()))
+                        .toList());
     }
 
     /** Returns these rules with only the limits of the policies whose routes match the request. */
@@ -65,13 +72,18 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
                 limits.stream()
                         .filter(limit -> policies.contains(limit.policy()))
                         .toList(),
-                null);
+                null,
+                tokens.stream()
+                        .filter(token -> policies.contains(token.policy()))
+                        .toList());
     }
 
     private static Limit limit(LimitPreview preview) {
         LimitEntry policy = preview.policy();
         String rate = policy.rate().allowsNothing()
-                ? "rejects all requests"
+                ? policy.demandsToken()
+                        ? "rejects the request with status 401, for lack of a valid token or claim"
+                        : "rejects all requests"
                 : policy.rate().limit() + " per "
                         + Durations.format(policy.rate().window()) + ", " + policy.algorithm();
         return new Limit(

@@ -169,6 +169,11 @@ public record LimitEntry(
         return algorithm == Algorithm.Concurrency || responseCost != null;
     }
 
+    /** Returns whether the limit does nothing but reject requests that lack a valid token. */
+    public boolean demandsToken() {
+        return jwt != null && rate.allowsNothing() && response.status() == 401;
+    }
+
     /** Returns whether the limit depends on the token of a request. */
     public boolean usesToken() {
         return when.authenticated() != null || !claimNames().isEmpty();

@@ -160,6 +160,23 @@ class ShopIT {
     }
 
     @Test
+    void requestsAreCountedByAVerifiedClaim() {
+        // Signed for the key in shop-policies.json, with the subject ann.
+        String content =
+                "eyJhbGciOiJFZERTQSJ9.eyJpc3MiOiJ0ZXN0IiwiYXVkIjoic2hvcCIsInN1YiI6ImFubiIsImV4cCI6OTk5OTk5OTk5OX0";
+        String token =
+                content + ".bEvLOFKKM3orVtudvZH6SmVb9Vg-KsFh6AQhkF7GM1aGJgHvlG0zyXajwJbqx13_1Ym5wJcZxsgwp9ARXIaSAA";
+
+        given().header("X-Token", content + ".")
+                .get("/price")
+                .then()
+                .statusCode(401)
+                .header("WWW-Authenticate", "Bearer");
+        given().header("X-Token", token).get("/price").then().statusCode(200);
+        given().header("X-Token", token).get("/price").then().statusCode(429).body("limit", equalTo("per-subject"));
+    }
+
+    @Test
     void whatMethodsRefuseIsToldAsAProblem() {
         given().get("/export").then().statusCode(200);
         given().get("/export").then().statusCode(200);
