@@ -24,6 +24,8 @@ class Hello(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self):
         answers = {"/menu": menu, "/asked": lambda: str(asked)}
+        if self.path.startswith("/banner?"):
+            answers[self.path] = lambda: "#" * 32768
         body = answers.get(self.path, lambda: f"hello from {socket.gethostname()}")().encode() + b"\n"
         self.send_response(200)
         self.send_header("Content-Type", "text/plain")
