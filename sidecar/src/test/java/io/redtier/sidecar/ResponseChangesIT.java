@@ -5,6 +5,9 @@ import static io.redtier.sidecar.CachingWorld.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import redis.clients.jedis.Jedis;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.CacheEntry;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -39,6 +42,30 @@ class ResponseChangesIT {
     @AfterAll
     static void stop() {
         world.close();
+    }
+
+    /** The operator lowers the maximum size, and the version of a path must still fit. */
+    @Test
+    void overBudgetResponsesAreServedAndInvalidatedButNoneAreAdded() throws Exception {
+        origin.answer("/c/budget", request -> request.response().end(request.method().name()));
+        world.hit("/c/budget?old");
+        CacheEntry over = cache("/c/**").withOverBudget(true);
+        try {
+            world.change("pages", over);
+            assertThat(status(world.get("/c/budget?old"))).startsWith("redtier; hit");
+            world.get("/c/budget?new");
+            assertThat(status(world.get("/c/budget?new"))).doesNotContain("hit");
+
+            world.send("PUT", "/c/budget");
+            try (Jedis redis = new Jedis(world.redis.host(), 6379)) {
+                assertThat(redis.strlen(KeySchema.cacheKey("hello:", "pages", "#/c/budget")))
+                        .as("the size for which sidecars before 0.3.0 store the version")
+                        .isBetween(1L, over.storage().maxValueSize() - 21);
+            }
+            assertThat(status(world.get("/c/budget?old"))).doesNotContain("hit");
+        } finally {
+            world.change("pages", cache("/c/**"));
+        }
     }
 
     @Test

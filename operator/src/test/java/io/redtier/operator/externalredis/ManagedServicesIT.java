@@ -12,6 +12,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.operator.usage.Owner;
+import io.redtier.operator.usage.NodeSampler;
+import io.redtier.operator.usage.KeyOwners;
+import io.redtier.operator.usage.ClusterSampler;
+import io.redtier.operator.usage.ClusterUsage;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import java.time.Clock;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.externalredis.ExternalAddresses;
@@ -144,6 +152,23 @@ class ManagedServicesIT {
                 .filteredOn(command -> !section.contains("`" + command + "`") && !section.contains("`" + command + " "))
                 .as("commands that docs/external-redis.md does not list")
                 .isEmpty();
+    }
+
+    @Test
+    void keysAreOnlyCountedOnAServiceWithoutMemoryUsage() throws IOException {
+        start(ELASTICACHE_SERVERLESS, ServerSocketFactory.getDefault());
+        String address = "127.0.0.1:" + service.port();
+        try (Jedis redis = CONNECTOR.open(HostAndPort.from(address), null, SimulatedService.PASSWORD, transport)) {
+            redis.set("session", "x");
+        }
+
+        ClusterUsage usage = new ClusterSampler(CONNECTOR, Clock.systemUTC())
+                .round(new ClusterSampler.Primaries(List.of(address), null, SimulatedService.PASSWORD, transport),
+                        KeyOwners.of(Map.of()), NodeSampler.KEYS_PER_SECOND, Runnable::run)
+                .join();
+
+        assertThat(usage.detail()).isEqualTo(ClusterUsage.Detail.COUNTS);
+        assertThat(usage.of(Owner.NOBODY).keysWithoutTtl()).isEqualTo(1);
     }
 
     @Test

@@ -106,6 +106,8 @@ public final class PolicyWorld implements AutoCloseable {
                 "10s",
                 "redtier.policy.verify-every",
                 "1s",
+                "redtier.policy.sample-every",
+                "3s",
                 "redtier.policy.move-grace",
                 "2s",
                 "redtier.policy.crd-check",

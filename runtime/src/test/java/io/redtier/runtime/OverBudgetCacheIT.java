@@ -1,0 +1,130 @@
+package io.redtier.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.testing.Documents;
+import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.OneRedis;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+
+/** An instance whose namespace exceeds its memory budget, beside an instance with the previous document. */
+@Timeout(180)
+class OverBudgetCacheIT {
+    private static final String HOUR = "\"ttl\": \"1h\", \"negativeTtl\": \"1m\"";
+
+    @RegisterExtension
+    static final OneRedis REDIS = new OneRedis();
+
+    private final AtomicInteger origin = new AtomicInteger(100);
+
+    private int load(String key) {
+        return origin.incrementAndGet();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {HOUR, HOUR + ", \"strategy\": \"WriteThrough\", \"tags\": {}"})
+    void cachedValuesAreServedAndInvalidatedButNoneAreAdded(String fields) {
+        try (Redtier over = overBudget(fields)) {
+            assertStoresNothing(over, fields);
+            Cache<Integer> cache = over.cache("products", Integer.class);
+            cache.get("none", key -> null);
+            assertThat(cache.get("none", key -> null).source()).isEqualTo(Source.LOADED);
+        }
+    }
+
+    /** Versions before 0.3.0 read only the lowered size. */
+    @Test
+    void theLoweredSizeAloneHasTheSameEffect() {
+        assertThat(entry(HOUR).withOverBudget(true).storage().maxValueSize()).isEqualTo(1);
+        try (Redtier over = Instances.withProducts(REDIS.server(), HOUR + ", \"storage\": {\"maxValueSize\": \"1\"}")) {
+            assertStoresNothing(over, HOUR);
+        }
+    }
+
+    private void assertStoresNothing(Redtier over, String fields) {
+        try (Redtier other = Instances.withProducts(REDIS.server(), fields)) {
+            Cache<Integer> off = over.cache("products", Integer.class);
+            Cache<Integer> on = other.cache("products", Integer.class);
+            on.put("42", 10);
+            assertThat(off.get("42", this::load)).isEqualTo(new Lookup<>(10, Source.HIT));
+
+            off.get("a", this::load);
+            off.getAll(List.of("b"), keys -> Map.of("b", load("b")));
+            over.asyncCache("products", Integer.class)
+                    .get("c", key -> CompletableFuture.completedFuture(load(key)))
+                    .toCompletableFuture()
+                    .join();
+            assertThat(List.of("a", "b", "c")).noneMatch(key -> on.get(key, this::load).isHit());
+
+            for (Runnable change : List.<Runnable>of(
+                    () -> assertThat(off.put("42", 11)).isFalse(),
+                    () -> off.put("42", 12, (key, value) -> {}),
+                    () -> off.putAll(Map.of("42", 13)),
+                    () -> off.invalidate("42"))) {
+                on.put("42", 10);
+                change.run();
+                assertThat(on.get("42", this::load).source()).isEqualTo(Source.LOADED);
+            }
+        }
+    }
+
+    @Test
+    void writeBehindLosesNothing() {
+        Map<String, Integer> written = new ConcurrentHashMap<>();
+        String fields = HOUR + ", \"strategy\": \"WriteBehind\", \"writeBehind\": {\"flushInterval\": \"100ms\"}";
+        try (Redtier over = overBudget(fields)) {
+            Cache<Integer> cache = over.cache("products", Integer.class);
+            assertThat(cache.put("42", 1234)).isTrue();
+            assertThat(cache.get("42", this::load).value()).isEqualTo(1234);
+            try (Listening unused = over.writeBehind("products", Integer.class).flushWith(batch -> batch.changes().forEach(change -> written.put(change.key(), change.value())))) {
+                await().atMost(Duration.ofMinutes(1)).until(() -> written.equals(Map.of("42", 1234)));
+            }
+        }
+    }
+
+    @Test
+    void theReportNamesAHotKeyThatIsNeverStored() {
+        try (Redtier over = overBudget(HOUR);
+                Jedis redis = new Jedis(HostAndPort.from(REDIS.server().address()))) {
+            for (int i = 0; i < 20; i++) {
+                over.cache("products", Integer.class).get("hot", this::load);
+            }
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
+                    .map(json -> InstanceReport.read(json).orElseThrow().caches().get("products"))
+                    .anyMatch(counts -> counts != null && counts.hotKeys().equals(Map.of("hot", 20L))));
+        }
+    }
+
+    private static CacheEntry entry(String fields) {
+        return Documents.cacheDocument(REDIS.server().address(), fields).caches().get("products");
+    }
+
+    private static Redtier overBudget(String fields) {
+        PolicyDocument document = Documents.products(
+                Documents.standalone(REDIS.server().address()), entry(fields).withOverBudget(true));
+        Redtier redtier = Instances.patient()
+                .document(PolicyDocuments.read(PolicyDocuments.write(document)))
+                .build();
+        Instances.awaitConnected(redtier);
+        return redtier;
+    }
+}
