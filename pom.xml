@@ -121,6 +121,11 @@
       </dependency>
       <dependency>
         <groupId>io.redtier</groupId>
+        <artifactId>redtier-operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.redtier</groupId>
         <artifactId>redtier-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -42,6 +42,17 @@
       <groupId>io.redtier</groupId>
       <artifactId>redtier-load</artifactId>
     </dependency>
+    <!-- For the sampler of keys, which needs only Jedis. -->
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-operator</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For the benchmarks on the embedded cluster only, which run with the client that devcluster.jar brings. -->
     <dependency>
       <groupId>io.fabric8</groupId>

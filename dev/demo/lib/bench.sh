@@ -13,6 +13,7 @@ bench() {
     policies) shift && bench_policies "$@" ;;
     sample-app) shift && bench_sample_app "$@" ;;
     spring) shift && bench_spring "$@" ;;
+    usage) shift && bench_runtime usage.SamplingBenchmark "$@" ;;
     tls) shift && bench_runtime tls.TlsBenchmark "$@" ;;
     *) bench_runtime Bench "$@" ;;
   esac

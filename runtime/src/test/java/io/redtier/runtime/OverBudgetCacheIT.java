@@ -73,7 +73,8 @@ class OverBudgetCacheIT {
                     .get("c", key -> CompletableFuture.completedFuture(load(key)))
                     .toCompletableFuture()
                     .join();
-            assertThat(List.of("a", "b", "c")).noneMatch(key -> on.get(key, this::load).isHit());
+            assertThat(List.of("a", "b", "c"))
+                    .noneMatch(key -> on.get(key, this::load).isHit());
 
             for (Runnable change : List.<Runnable>of(
                     () -> assertThat(off.put("42", 11)).isFalse(),
@@ -95,7 +96,8 @@ class OverBudgetCacheIT {
             Cache<Integer> cache = over.cache("products", Integer.class);
             assertThat(cache.put("42", 1234)).isTrue();
             assertThat(cache.get("42", this::load).value()).isEqualTo(1234);
-            try (Listening unused = over.writeBehind("products", Integer.class).flushWith(batch -> batch.changes().forEach(change -> written.put(change.key(), change.value())))) {
+            try (Listening unused = over.writeBehind("products", Integer.class)
+                    .flushWith(batch -> batch.changes().forEach(change -> written.put(change.key(), change.value())))) {
                 await().atMost(Duration.ofMinutes(1)).until(() -> written.equals(Map.of("42", 1234)));
             }
         }
@@ -108,14 +110,18 @@ class OverBudgetCacheIT {
             for (int i = 0; i < 20; i++) {
                 over.cache("products", Integer.class).get("hot", this::load);
             }
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
-                    .map(json -> InstanceReport.read(json).orElseThrow().caches().get("products"))
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                            redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
+                    .map(json ->
+                            InstanceReport.read(json).orElseThrow().caches().get("products"))
                     .anyMatch(counts -> counts != null && counts.hotKeys().equals(Map.of("hot", 20L))));
         }
     }
 
     private static CacheEntry entry(String fields) {
-        return Documents.cacheDocument(REDIS.server().address(), fields).caches().get("products");
+        return Documents.cacheDocument(REDIS.server().address(), fields)
+                .caches()
+                .get("products");
     }
 
     private static Redtier overBudget(String fields) {

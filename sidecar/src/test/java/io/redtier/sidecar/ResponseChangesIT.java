@@ -5,9 +5,8 @@ import static io.redtier.sidecar.CachingWorld.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import redis.clients.jedis.Jedis;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.KeySchema;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 /** Invalidation of cached responses by unsafe requests. Each test has a path of its own. */
 @Timeout(180)
@@ -47,7 +47,8 @@ class ResponseChangesIT {
     /** The operator lowers the maximum size, and the version of a path must still fit. */
     @Test
     void overBudgetResponsesAreServedAndInvalidatedButNoneAreAdded() throws Exception {
-        origin.answer("/c/budget", request -> request.response().end(request.method().name()));
+        origin.answer(
+                "/c/budget", request -> request.response().end(request.method().name()));
         world.hit("/c/budget?old");
         CacheEntry over = cache("/c/**").withOverBudget(true);
         try {

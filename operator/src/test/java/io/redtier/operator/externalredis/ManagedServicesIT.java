@@ -12,14 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.usage.Owner;
-import io.redtier.operator.usage.NodeSampler;
-import io.redtier.operator.usage.KeyOwners;
-import io.redtier.operator.usage.ClusterSampler;
-import io.redtier.operator.usage.ClusterUsage;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.Jedis;
-import java.time.Clock;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.externalredis.ExternalAddresses;
@@ -36,6 +28,11 @@ import io.redtier.operator.policy.rules.ExternalPolicies;
 import io.redtier.operator.policy.rules.Resolution;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.operator.status.Conditions;
+import io.redtier.operator.usage.ClusterSampler;
+import io.redtier.operator.usage.ClusterUsage;
+import io.redtier.operator.usage.KeyOwners;
+import io.redtier.operator.usage.NodeSampler;
+import io.redtier.operator.usage.Owner;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -49,6 +46,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +60,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 
 /** Runs the operator's side and the library against simulations of managed Redis services. */
 @Isolated("changes Java's trust store")
@@ -163,8 +163,11 @@ class ManagedServicesIT {
         }
 
         ClusterUsage usage = new ClusterSampler(CONNECTOR, Clock.systemUTC())
-                .round(new ClusterSampler.Primaries(List.of(address), null, SimulatedService.PASSWORD, transport),
-                        KeyOwners.of(Map.of()), NodeSampler.KEYS_PER_SECOND, Runnable::run)
+                .round(
+                        new ClusterSampler.Primaries(List.of(address), null, SimulatedService.PASSWORD, transport),
+                        KeyOwners.of(Map.of()),
+                        NodeSampler.KEYS_PER_SECOND,
+                        Runnable::run)
                 .join();
 
         assertThat(usage.detail()).isEqualTo(ClusterUsage.Detail.COUNTS);

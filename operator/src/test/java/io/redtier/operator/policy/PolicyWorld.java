@@ -106,8 +106,6 @@ public final class PolicyWorld implements AutoCloseable {
                 "10s",
                 "redtier.policy.verify-every",
                 "1s",
-                "redtier.policy.sample-every",
-                "3s",
                 "redtier.policy.move-grace",
                 "2s",
                 "redtier.policy.crd-check",

@@ -37,6 +37,9 @@ class UsageMockTest {
     @Test
     void onlyTheOwnerOfAPrefixSeesItsKeys() {
         String namespace = "usage-keys";
+        try (Jedis redis = world.redis().connect()) {
+            redis.setrange("used:products:{\u001b}", 200_000, "x");
+        }
         world.objects().shop(namespace);
         world.objects().cachePolicy(namespace, "owner", REDIS, "used:", "caches: {products: {ttl: 1h}}");
         PolicyDocument document = world.published(namespace);
@@ -46,7 +49,6 @@ class UsageMockTest {
         InstanceReport report = new InstanceReport(
                 "a", document.generation(), document.revision(), null, Map.of("products", counts), Map.of());
         try (Jedis redis = world.redis().connect()) {
-            redis.setrange("used:products:{\u001b}", 200_000, "x");
             redis.hset(KeySchema.reportsKey(document.workload()), "a", report.write());
         }
 
@@ -58,14 +60,22 @@ class UsageMockTest {
                         .containsExactly(tuple("Cache", "products", 1L));
                 assertThat(usage.getBiggestKeys()).extracting(BigKey::getKey).containsExactly("used:products:{\\x1b}");
             });
-            assertThat(status.getCaches()).flatExtracting(CacheStatus::getHotKeys).extracting(HotKey::getKey).containsExactly("hot\\x0a");
+            assertThat(status.getCaches())
+                    .flatExtracting(CacheStatus::getHotKeys)
+                    .extracting(HotKey::getKey)
+                    .containsExactly("hot\\x0a");
         });
         assertThat(policy(namespace, "curious").get().getStatus().getUsage()).isNull();
-        assertThat(world.metrics().get("redtier.policy.memory.bytes").tags("namespace", namespace, "entry", "products").gauge().value())
+        assertThat(world.metrics()
+                        .get("redtier.policy.memory.bytes")
+                        .tags("namespace", namespace, "entry", "products")
+                        .gauge()
+                        .value())
                 .isGreaterThan(200_000);
 
         world.edit(policy(namespace, "owner"), policy -> policy.getSpec().setReportTopKeys(false));
-        world.eventually("the names are gone", () -> assertThat(policy(namespace, "owner").get().getStatus().toString())
+        world.eventually("the names are gone", () -> assertThat(
+                        policy(namespace, "owner").get().getStatus().toString())
                 .contains("memoryBytes")
                 .doesNotContain("\\x1b", "\\x0a"));
     }
@@ -74,30 +84,39 @@ class UsageMockTest {
     void cachesFollowTheBudgetAlsoWhileTheirPolicyIsRejected() {
         String namespace = "usage-budget";
         world.objects().shop(namespace);
-        world.objects()
-                .cachePolicy(namespace, "web", REDIS, "budget:", "caches: {products: {ttl: 1h}}");
+        world.objects().cachePolicy(namespace, "web", REDIS, "budget:", "caches: {products: {ttl: 1h}}");
         PolicyDocument usual = world.published(namespace);
 
         setOverBudget(namespace, "2026-01-01T00:00:00Z");
-        assertThat(world.condition(namespace, "web", "BudgetExceeded", "NamespaceOverBudget")).contains("4Mi");
+        assertThat(world.condition(namespace, "web", "BudgetExceeded", "NamespaceOverBudget"))
+                .contains("4Mi");
         world.event(namespace, "web", "BudgetExceeded", "store no new values");
         world.eventually("the cache stores nothing", () -> {
             var cache = world.inRedis(namespace).caches().get("products");
             assertThat(cache.overBudget()).isNotNull();
-            assertThat(cache.storage().maxValueSize()).as("for versions before 0.3.0").isEqualTo(1);
+            assertThat(cache.storage().maxValueSize())
+                    .as("for versions before 0.3.0")
+                    .isEqualTo(1);
         });
 
-        world.edit(policy(namespace, "web"), policy -> policy.getSpec().getClusterRef().setName("missing"));
+        world.edit(
+                policy(namespace, "web"),
+                policy -> policy.getSpec().getClusterRef().setName("missing"));
         world.condition(namespace, "web", "Accepted", "ClusterNotFound");
         setOverBudget(namespace, null);
         world.eventually("the cache is as before", () -> {
             assertThat(world.inRedis(namespace).caches()).isEqualTo(usual.caches());
-            assertThat(Conditions.find(policy(namespace, "web").get().getStatus().getConditions(), "BudgetExceeded")).isEmpty();
+            assertThat(Conditions.find(
+                            policy(namespace, "web").get().getStatus().getConditions(), "BudgetExceeded"))
+                    .isEmpty();
         });
     }
 
     private Resource<CachePolicy> policy(String namespace, String name) {
-        return world.client().resources(CachePolicy.class).inNamespace(namespace).withName(name);
+        return world.client()
+                .resources(CachePolicy.class)
+                .inNamespace(namespace)
+                .withName(name);
     }
 
     /** Plays the reconciler of the RedisCluster. */
@@ -108,7 +127,11 @@ class UsageMockTest {
         used.setOverBudgetSince(since);
         ClusterUsageStatus usage = new ClusterUsageStatus();
         usage.setNamespaces(List.of(used));
-        RedisCluster cluster = world.client().resources(RedisCluster.class).inNamespace(namespace).withName("redis").get();
+        RedisCluster cluster = world.client()
+                .resources(RedisCluster.class)
+                .inNamespace(namespace)
+                .withName("redis")
+                .get();
         cluster.getStatus().setUsage(usage);
         world.client().resource(cluster).updateStatus();
     }

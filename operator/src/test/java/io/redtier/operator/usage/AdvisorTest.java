@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 class AdvisorTest {
 
-    private static final CacheEntry HOUR = PolicyDocuments.read("""
+    private static final CacheEntry HOUR =
+            PolicyDocuments.read("""
             {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "a", "kind": "Deployment", "name": "b"},
              "clusters": {"a/b": {"mode": "Standalone", "endpoints": ["b:6379"]}},
              "caches": {"c": {"cluster": "a/b", "keyPrefix": "c:", "ttl": "1h"}}}
@@ -46,7 +47,9 @@ class AdvisorTest {
                 .containsExactly(
                         "Cache reports holds 20% of the data and reports no hits. Shorten spec.caches.reports.ttl from 1h to 30m, or set spec.caches.reports.storage.compressAbove to 1Ki.",
                         "Cache banners holds 30% of the data and serves 3% of the cache hits. Shorten spec.caches.banners.ttl from 1h to 30m.");
-        assertThat(PolicyUsageStatuses.of(ADS, "a/b", full.withAdvice(advice), true, null).orElseThrow().getAdvice())
+        assertThat(PolicyUsageStatuses.of(ADS, "a/b", full.withAdvice(advice), true, null)
+                        .orElseThrow()
+                        .getAdvice())
                 .containsExactly(advice.get(1));
     }
 

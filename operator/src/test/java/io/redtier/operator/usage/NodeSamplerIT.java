@@ -84,7 +84,9 @@ class NodeSamplerIT {
 
         redis.configResetStat();
         assertThat(round().owners()).isEqualTo(usage.owners());
-        assertThat(redis.info("commandstats")).as("unchanged data is not scanned").doesNotContain("cmdstat_scan");
+        assertThat(redis.info("commandstats"))
+                .as("unchanged data is not scanned")
+                .doesNotContain("cmdstat_scan");
 
         long flood = fill("ads:banners:", 100_000, 5, "ttl");
         Amount noticed = round().of(BANNERS);
@@ -121,7 +123,14 @@ class NodeSamplerIT {
 
     @Test
     void namesBinaryKeysAsTextAndLeavesEvictionOrderUnchanged() throws InterruptedException {
-        start(ServerLine.REDIS_7_0, "--maxmemory-policy", "allkeys-lfu", "--lfu-log-factor", "0", "--lfu-decay-time", "0");
+        start(
+                ServerLine.REDIS_7_0,
+                "--maxmemory-policy",
+                "allkeys-lfu",
+                "--lfu-log-factor",
+                "0",
+                "--lfu-decay-time",
+                "0");
         byte[] key = "ads:banners:{\u00ff\u0000\u001b[2J\n}".getBytes(ISO_8859_1);
         redis.set(key, new byte[1000]);
         long frequency = redis.objectFreq(key);
@@ -147,10 +156,14 @@ class NodeSamplerIT {
         assertThat(round().detail()).isEqualTo(ClusterUsage.Detail.NOTHING);
         redis.aclLogReset();
         round();
-        assertThat(redis.aclLogBinary()).as("denied commands are not repeated").isEmpty();
+        assertThat((List<?>) redis.sendCommand(Protocol.Command.ACL, "LOG"))
+                .as("denied commands are not repeated")
+                .isEmpty();
 
         redis.aclSetUser("default", "+@all");
-        assertThat(sampler.round(redis, OWNERS, UNPACED, START.plus(Duration.ofHours(1))).isSized()).isTrue();
+        assertThat(sampler.round(redis, OWNERS, UNPACED, START.plus(Duration.ofHours(1)))
+                        .isSized())
+                .isTrue();
     }
 
     private void start(ServerLine line, String... options) {

@@ -26,14 +26,19 @@ class UsageStatusesTest {
 
     @Test
     void aBudgetCoversAllKeysOfItsNamespaceAndNoOthers() {
-        assertThat(overBudget(usage(0, Map.of(BANNERS, amount(90 * MIB), PRODUCTS, amount(500 * MIB))))).isEmpty();
-        assertThat(overBudget(usage(10, Map.of(BANNERS, amount(90 * MIB), JOBS, amount(11 * MIB))))).containsExactly("ads");
-        assertThat(Budgets.condition(status).orElseThrow().message()).contains("ads (100Mi)").hasSizeLessThan(200);
+        assertThat(overBudget(usage(0, Map.of(BANNERS, amount(90 * MIB), PRODUCTS, amount(500 * MIB)))))
+                .isEmpty();
+        assertThat(overBudget(usage(10, Map.of(BANNERS, amount(90 * MIB), JOBS, amount(11 * MIB)))))
+                .containsExactly("ads");
+        assertThat(Budgets.condition(status).orElseThrow().message())
+                .contains("ads (100Mi)")
+                .hasSizeLessThan(200);
     }
 
     @Test
     void anUncertainEstimateNeitherStopsNorResumesCaches() {
-        assertThat(overBudget(usage(0, Map.of(BANNERS, new Amount(50, 500 * MIB, 10 * MIB, 0, 0))))).isEmpty();
+        assertThat(overBudget(usage(0, Map.of(BANNERS, new Amount(50, 500 * MIB, 10 * MIB, 0, 0)))))
+                .isEmpty();
         overBudget(banners(10, 101));
         assertThat(overBudget(usage(600, Map.of(), 0.5, false))).containsExactly("ads");
     }
@@ -51,11 +56,15 @@ class UsageStatusesTest {
     @Test
     void aRestartedOperatorKeepsTheDecisionButFollowsChangedBudgets() {
         overBudget(banners(0, 150));
-        assertThat(ClusterUsageStatuses.withoutEstimates(budgets, status, START)).isSameAs(status);
+        assertThat(ClusterUsageStatuses.withoutEstimates(budgets, status, START))
+                .isSameAs(status);
 
-        assertThat(Budgets.exceeded(ClusterUsageStatuses.withoutEstimates(Map.of("ads", 149 * MIB), status, START))).hasSize(1);
-        assertThat(Budgets.exceeded(ClusterUsageStatuses.withoutEstimates(Map.of("ads", 151 * MIB), status, START))).isEmpty();
-        assertThat(Budgets.exceeded(ClusterUsageStatuses.withoutEstimates(Map.of(), status, START))).isEmpty();
+        assertThat(Budgets.exceeded(ClusterUsageStatuses.withoutEstimates(Map.of("ads", 149 * MIB), status, START)))
+                .hasSize(1);
+        assertThat(Budgets.exceeded(ClusterUsageStatuses.withoutEstimates(Map.of("ads", 151 * MIB), status, START)))
+                .isEmpty();
+        assertThat(Budgets.exceeded(ClusterUsageStatuses.withoutEstimates(Map.of(), status, START)))
+                .isEmpty();
     }
 
     @Test
@@ -87,7 +96,8 @@ class UsageStatusesTest {
     void aPolicyShowsOnlyItsOwnKeysAndHidesTheirNamesImmediately() {
         ClusterUsage usage = usage(0, Map.of(BANNERS, amount(MIB), PRODUCTS, amount(2 * MIB)));
         PolicyUsageStatus named = policy(usage, true, null);
-        PolicyUsageStatus other = PolicyUsageStatuses.of(SHOP, "a/b", usage, true, null).orElseThrow();
+        PolicyUsageStatus other =
+                PolicyUsageStatuses.of(SHOP, "a/b", usage, true, null).orElseThrow();
 
         assertThat(named.getMemoryBytes()).isEqualTo(MIB);
         assertThat(named.getBiggestKeys()).hasSize(1);

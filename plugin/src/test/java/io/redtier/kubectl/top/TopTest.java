@@ -54,7 +54,8 @@ class TopTest {
 
     @Test
     void printsOwnersKeysBudgetsAndAdviceAsPlainText() throws IOException {
-        assertThat(String.join("\n", TopText.lines(read(any -> true).result(Order.memory, 20), new Style(false))).replaceAll("  +", " | "))
+        assertThat(String.join("\n", TopText.lines(read(any -> true).result(Order.memory, 20), new Style(false)))
+                        .replaceAll("  +", " | "))
                 .isEqualTo("""
                         NAMESPACE | POLICY | OWNER | REDIS | MEMORY | KEYS | NO TTL | OPS/MIN | HIT RATE
                         ads | web | Cache banners | platform/shared | 5.5Mi | 120 | 0 | 8400 | 12%

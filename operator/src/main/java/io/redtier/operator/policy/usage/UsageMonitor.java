@@ -9,6 +9,7 @@ import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyClaim;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.usage.Advisor;
@@ -25,6 +26,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +39,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -115,6 +119,7 @@ public class UsageMonitor {
         private final UsageMetrics metrics;
         private CompletableFuture<ClusterUsage> round;
         private Instant due = Instant.MIN;
+        private boolean ownersChanged;
 
         Progress(ClusterSampler sampler, UsageMetrics metrics) {
             this.sampler = sampler;
@@ -128,6 +133,7 @@ public class UsageMonitor {
         private final ThreadPoolExecutor workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons("usage-sampler"));
         private final Map<String, Progress> byUid = new HashMap<>();
+        private Map<ClusterId, Set<KeyClaim>> granted = Map.of();
 
         Run() {
             workers.allowCoreThreadTimeOut(true);
@@ -144,7 +150,14 @@ public class UsageMonitor {
                     }
                 });
                 byUid.keySet().retainAll(wanted.keySet());
-                wanted.forEach((uid, redis) -> advance(redis, byUid.computeIfAbsent(uid, any -> begin(redis.id()))));
+                Map<ClusterId, Set<KeyClaim>> before = granted;
+                granted = watch.keyOwnership().granted().stream()
+                        .collect(Collectors.groupingBy(KeyClaim::cluster, Collectors.toSet()));
+                wanted.forEach((uid, redis) -> {
+                    Progress progress = byUid.computeIfAbsent(uid, any -> begin(redis.id()));
+                    progress.ownersChanged |= !Objects.equals(before.get(redis.id()), granted.get(redis.id()));
+                    advance(redis, progress);
+                });
             } catch (RuntimeException e) {
                 LOG.warn("Cannot schedule the sampling of Redis keys; will retry", e);
             }
@@ -173,9 +186,11 @@ public class UsageMonitor {
             if (progress.round != null && progress.round.isDone()) {
                 finish(redis, progress);
             }
-            if (progress.round == null && !clock.instant().isBefore(progress.due)) {
-                KeyOwners owners = PolicyOwners.on(
-                        redis.id(), redis.policies(), watch.keyOwnership().granted());
+            if (progress.round == null
+                    && (progress.ownersChanged || !clock.instant().isBefore(progress.due))) {
+                progress.ownersChanged = false;
+                KeyOwners owners =
+                        PolicyOwners.on(redis.id(), redis.policies(), granted.getOrDefault(redis.id(), Set.of()));
                 // In a worker, because finding the endpoint may call the API server.
                 progress.round = CompletableFuture.supplyAsync(() -> endpoint(redis), workers)
                         .thenCompose(endpoint -> endpoint == null

@@ -39,7 +39,9 @@ class PolicyOwnersTest {
                     PolicyReader.read(Serialization.unmarshal(HEAD + """
                       limits: {per-ip: {algorithm: FixedWindow, rate: {limit: 1, window: 1m}, key: [{from: ClientIp}]}}
                     """, RateLimitPolicy.class))),
-            List.of(new KeyClaim("shop/web", REDIS, "p:"), new KeyClaim("shop/web", new ClusterId("shop", "other"), "q:")));
+            List.of(
+                    new KeyClaim("shop/web", REDIS, "p:"),
+                    new KeyClaim("shop/web", new ClusterId("shop", "other"), "q:")));
 
     @Test
     void attributesEveryKindOfKeyOfTheLibrary() {
@@ -49,7 +51,8 @@ class PolicyOwnersTest {
         assertThat(part(KeySchema.lockKey("p:", "pay", "1"))).isEqualTo("Lock pay");
         assertThat(part(KeySchema.queueKey("p:", "mail") + ":job:1")).isEqualTo("Queue mail");
         assertThat(part(KeySchema.writeBehindKey("p:", "a", 3) + ":changes")).isEqualTo("WriteBehind a");
-        assertThat(part(KeySchema.limitKey(KeySchema.limitPrefix("shop", "web", "per-ip"), "::1", "f"))).isEqualTo("Limit per-ip");
+        assertThat(part(KeySchema.limitKey(KeySchema.limitPrefix("shop", "web", "per-ip"), "::1", "f")))
+                .isEqualTo("Limit per-ip");
         assertThat(part("p:visits")).isEqualTo("Other ");
     }
 
@@ -57,7 +60,8 @@ class PolicyOwnersTest {
     void tellsBookkeepingFromKeysWithoutAPolicy() {
         assertThat(owner(KeySchema.policyKey(WORKLOAD))).isEqualTo(Owner.REDTIER);
         assertThat(owner(KeySchema.redisIdKey("p:", WORKLOAD))).isEqualTo(Owner.REDTIER);
-        assertThat(List.of("", "p", "q:a:{1}", "rl:shop:gone:x", "zzz")).allMatch(key -> owner(key).equals(Owner.NOBODY));
+        assertThat(List.of("", "p", "q:a:{1}", "rl:shop:gone:x", "zzz"))
+                .allMatch(key -> owner(key).equals(Owner.NOBODY));
     }
 
     private Owner owner(String key) {
