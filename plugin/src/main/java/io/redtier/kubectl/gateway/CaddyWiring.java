@@ -31,6 +31,9 @@ public final class CaddyWiring {
                 \t\theader_up X-Forwarded-Uri {http.request.orig_uri}
                 \t\theader_up -Connection
                 \t\theader_up -Upgrade
+                \t\t# Some gRPC clients read the gRPC status only from a response with HTTP status 200.
+                \t\t@grpc header Grpc-Status *
+                \t\treplace_status @grpc 200
                 %4$s\t\ttransport http {
                 \t\t\tdial_timeout 2s
                 \t\t\tresponse_header_timeout %5$ss

@@ -1,10 +1,10 @@
 package io.redtier.kubectl.gateway;
 
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.LimitPlans;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.RouteEntry;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -31,13 +31,16 @@ public record CheckedRequests(
 
     /** Derives the values from the policy document of a rate limit service. */
     static CheckedRequests of(PolicyDocument document) {
-        Collection<LimitEntry> limits = document.limits().values();
+        List<LimitEntry> limits = document.limits().values().stream()
+                .filter(document.gateway()::appliesAtGateway)
+                .toList();
         Stream<String> routeHeaders = document.gateway().routes().stream()
                 .flatMap(route -> route.matches().stream())
                 .flatMap(match -> match.headers().stream())
                 .map(RouteEntry.ValueMatch::name);
         long wait = limits.stream()
-                .mapToLong(limit -> queueSeconds(limit.rate()))
+                .flatMap(CheckedRequests::ratesOf)
+                .mapToLong(CheckedRequests::queueSeconds)
                 .max()
                 .orElse(0);
         return new CheckedRequests(
@@ -62,13 +65,29 @@ public record CheckedRequests(
                                 .filter(part -> part.from() == LimitEntry.KeyPart.Source.Header)
                                 .map(LimitEntry.KeyPart::name),
                         limit.when().headers().stream().map(LimitEntry.HeaderMatch::name),
-                        Stream.ofNullable(limit.jwt()).map(jwt -> jwt.header()))
+                        Stream.ofNullable(limit.jwt()).map(jwt -> jwt.header()),
+                        Stream.ofNullable(limit.plans())
+                                .filter(plans -> plans.from() == LimitPlans.Source.Header)
+                                .map(LimitPlans::name))
                 .flatMap(names -> names);
     }
 
     private static Stream<Integer> statusesOf(LimitEntry limit) {
         int status = limit.response().status();
         return limit.jwt() == null ? Stream.of(status) : Stream.of(status, UNAUTHORIZED);
+    }
+
+    /** Returns the default rate, and the rates of plans and overrides. */
+    private static Stream<LimitEntry.Rate> ratesOf(LimitEntry limit) {
+        return Stream.of(
+                        Stream.of(limit.rate()),
+                        Stream.ofNullable(limit.plans())
+                                .flatMap(plans -> plans.rates().stream())
+                                .map(plan -> plan.rate(limit.rate())),
+                        limit.overrides().stream()
+                                .filter(override -> override.limit() != null)
+                                .map(override -> override.rate(limit.rate())))
+                .flatMap(rates -> rates);
     }
 
     private static long queueSeconds(LimitEntry.Rate rate) {

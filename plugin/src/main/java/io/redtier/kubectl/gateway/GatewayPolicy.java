@@ -5,6 +5,7 @@ import io.redtier.crds.policy.RouteKind;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.RouteEntry;
@@ -41,7 +42,7 @@ public record GatewayPolicy(
         FailureMode othersFailure) {
 
     /** The header in which the service tells a sidecar or the library that a request was already counted. */
-    static final String COUNTED = "Redtier-Counted";
+    static final String COUNTED = RateLimiter.TICKET_HEADER;
 
     /** A targeted route. */
     public record Target(RouteKind kind, String name) {}
@@ -96,10 +97,10 @@ public record GatewayPolicy(
         return new GatewayPolicy(namespace, name, targets, hosts, pods, http, grpc, requests, other, other);
     }
 
-    /** Returns the names of the targets of these kinds. */
-    List<String> names(RouteKind... kinds) {
+    /** Returns the names of the targets of this kind. */
+    List<String> names(RouteKind kind) {
         return targets.stream()
-                .filter(target -> List.of(kinds).contains(target.kind()))
+                .filter(target -> target.kind() == kind)
                 .map(Target::name)
                 .toList();
     }
@@ -174,7 +175,10 @@ public record GatewayPolicy(
     }
 
     private static FailureMode failure(PolicyDocument document, Predicate<LimitEntry> which) {
-        return FailureMode.of(document.limits().values().stream().filter(which).toList());
+        return FailureMode.of(document.limits().values().stream()
+                .filter(document.gateway()::appliesAtGateway)
+                .filter(which)
+                .toList());
     }
 
     private static PluginFailure notInEffect(JsonNode policy) {

@@ -31,10 +31,6 @@ public final class NginxWiring {
             "X-RateLimit-Remaining",
             "X-RateLimit-Reset",
             "WWW-Authenticate",
-            "Access-Control-Allow-Origin",
-            "Access-Control-Allow-Credentials",
-            "Access-Control-Expose-Headers",
-            "Vary",
             "Grpc-Status",
             "Grpc-Message");
 

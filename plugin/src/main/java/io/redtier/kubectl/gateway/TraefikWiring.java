@@ -10,11 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Generates Traefik's ForwardAuth middleware. */
 public final class TraefikWiring {
 
     private static final String NAME = "redtier-ratelimit";
+    private static final String GRPC = "-grpc";
 
     /** Traefik's timeout for ForwardAuth, which is not configurable. */
     private static final int TIMEOUT_SECONDS = 30;
@@ -29,8 +31,10 @@ public final class TraefikWiring {
 
     /** Returns Middleware objects for Traefik's Kubernetes providers. */
     public static Wiring objects(GatewayPolicy policy) {
+        String service = "{name: " + NAME + ", port: http}";
         String objects = each(
-                middlewares(policy, NAME, name -> "{name: " + name + "}").entrySet(),
+                middlewares(policy, NAME, name -> "{name: " + name + "}", service)
+                        .entrySet(),
                 middleware -> """
             ---
             apiVersion: traefik.io/v1alpha1
@@ -47,24 +51,32 @@ public final class TraefikWiring {
     /** Returns a dynamic configuration for Traefik's file provider. */
     public static Wiring file(GatewayPolicy policy) {
         String name = NAME + "-" + policy.namespace();
+        String service = "  services:\n    %s: {loadBalancer: {servers: [{url: \"http://%s\"}]}}\n"
+                .formatted(name, policy.http());
         return new Wiring(
                 policy.heading()
                         + "# Add " + name
                         + "@file to the middlewares of each router, before any that changes the path.\n"
+                        + (hasGrpc(policy) ? "# Routers for gRPC need " + name + GRPC + "@file instead.\n" : "")
                         + policy.hostsComment()
                         + loadBalancers(policy)
-                        + "http:\n  middlewares:\n"
+                        + "http:\n" + (hasGrpc(policy) ? service : "") + "  middlewares:\n"
                         + each(
-                                middlewares(policy, name, reference -> reference)
+                                middlewares(policy, name, reference -> reference, name)
                                         .entrySet(),
                                 middleware -> "    " + middleware.getKey() + ":\n"
                                         + middleware.getValue().indent(6)),
                 warnings(policy));
     }
 
-    /** Returns the middlewares by name. Routes refer to {@code name}, whether or not it is a chain. */
+    /**
+     * Returns the middlewares by name. Routes refer to {@code name}, whether or not it is a chain.
+     *
+     * @param reference how a chain refers to a middleware
+     * @param service how a middleware refers to the rate limit service
+     */
     private static Map<String, String> middlewares(
-            GatewayPolicy policy, String name, Function<String, String> reference) {
+            GatewayPolicy policy, String name, Function<String, String> reference, String service) {
         boolean behindProxies = !policy.requests().trustedProxies().isEmpty();
         String check = """
             forwardAuth:
@@ -72,33 +84,64 @@ public final class TraefikWiring {
               trustForwardHeader: %s
               authResponseHeaders: [%s]
             """.formatted(policy.http(), behindProxies, GatewayPolicy.COUNTED);
-        if (!behindProxies) {
-            return Map.of(name, check);
-        }
         Map<String, String> all = new LinkedHashMap<>();
-        all.put(name + "-headers", CLEAR_HEADERS);
-        all.put(name + "-check", check);
-        all.put(
-                name,
-                "chain:\n  middlewares: [" + reference.apply(name + "-headers") + ", "
-                        + reference.apply(name + "-check") + "]\n");
+        if (behindProxies) {
+            all.put(name + "-headers", CLEAR_HEADERS);
+            all.put(name + "-check", check);
+            all.put(name, chain(reference, name + "-headers", name + "-check"));
+        } else {
+            all.put(name, check);
+        }
+        if (hasGrpc(policy)) {
+            all.put(name + "-status", grpcStatus(policy, service));
+            all.put(name + GRPC, chain(reference, name + "-status", name));
+        }
         return all;
+    }
+
+    private static String chain(Function<String, String> reference, String first, String second) {
+        return "chain:\n  middlewares: [" + reference.apply(first) + ", " + reference.apply(second) + "]\n";
+    }
+
+    /** Some gRPC clients read the gRPC status only from a response with HTTP status 200, with which no check can reject. */
+    private static String grpcStatus(GatewayPolicy policy, String service) {
+        List<String> statuses = Stream.concat(Stream.of(429), policy.requests().statuses().stream())
+                // All clients map these to the right gRPC status, which is not RESOURCE_EXHAUSTED.
+                .filter(status -> status != 401 && status != 403)
+                .distinct()
+                .map(String::valueOf)
+                .toList();
+        return """
+            errors:
+              status: %s
+              service: %s
+              query: /check/grpc-rejection
+              statusRewrites:
+            """.formatted(list(statuses), service) + each(statuses, status -> "    \"" + status + "\": 200\n");
+    }
+
+    private static boolean hasGrpc(GatewayPolicy policy) {
+        return !policy.names(RouteKind.GRPCRoute).isEmpty();
+    }
+
+    private static String filterStep(GatewayPolicy policy, RouteKind kind, String middleware) {
+        List<String> routes = policy.names(kind);
+        return routes.isEmpty()
+                ? ""
+                : "# Make this the first filter of every rule of the " + kind + "s " + list(routes) + ":\n"
+                        + commented("""
+            filters:
+              - type: ExtensionRef
+                extensionRef: {group: traefik.io, kind: Middleware, name: %s}
+            """.formatted(middleware));
     }
 
     private static String steps(GatewayPolicy policy) {
         String reference = policy.namespace() + "-" + NAME + "@kubernetescrd";
-        List<String> routes = policy.names(RouteKind.HTTPRoute, RouteKind.GRPCRoute);
         List<String> gateways = policy.names(RouteKind.Gateway);
         List<String> ingresses = policy.names(RouteKind.Ingress);
-        String filter = commented("""
-            filters:
-              - type: ExtensionRef
-                extensionRef: {group: traefik.io, kind: Middleware, name: %s}
-            """.formatted(NAME));
-        StringBuilder steps = new StringBuilder();
-        if (!routes.isEmpty()) {
-            steps.append("# Make this the first filter of every rule of the routes " + list(routes) + ":\n" + filter);
-        }
+        StringBuilder steps = new StringBuilder(
+                filterStep(policy, RouteKind.HTTPRoute, NAME) + filterStep(policy, RouteKind.GRPCRoute, NAME + GRPC));
         if (!gateways.isEmpty()) {
             steps.append("# Start Traefik with this option for each entry point of the Gateways " + list(gateways)
                     + ":\n" + commented("--entryPoints.NAME.http.middlewares=" + reference));

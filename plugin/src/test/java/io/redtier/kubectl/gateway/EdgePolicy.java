@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.LimitPlans;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.RouteEntry;
@@ -97,6 +98,11 @@ public final class EdgePolicy {
         return this;
     }
 
+    EdgePolicy plans(String limit, LimitPlans plans) {
+        limits.compute(limit, (name, entry) -> entry.withPlans(plans, List.of()));
+        return this;
+    }
+
     EdgePolicy route(String host, String... policyNames) {
         return route(host, List.of(), policyNames);
     }
@@ -154,6 +160,11 @@ public final class EdgePolicy {
 
     GatewayPolicy read() {
         return read(yaml());
+    }
+
+    /** Returns the policy with a GRPCRoute instead of the HTTPRoute. */
+    GatewayPolicy readForGrpc() {
+        return read(yaml().replace("HTTPRoute", "GRPCRoute"));
     }
 
     GatewayPolicy read(String policy) {

@@ -65,7 +65,7 @@ class GatewayWiringIT {
                 .trusting("balanced", LOAD_BALANCER + "/32"));
         startApp();
         // All sites call the same service. The namespace only keeps their names apart.
-        failsOpen = withStatuses("open").read().withAddress(address);
+        failsOpen = withStatuses("open").readForGrpc().withAddress(address);
         failsClosed = EdgePolicy.plain("closed")
                 .limit("edge", "strict", new Limit().denying())
                 .read()
@@ -211,8 +211,10 @@ class GatewayWiringIT {
     void rejectsAGrpcCallWithResourceExhausted(Gateway gateway) {
         fiveTimes(i -> send(gateway, failsOpen, "GET /api/items"));
 
-        assertThat(send(gateway, failsOpen, "POST /api/Method", "Content-Type: application/grpc")
-                        .headers())
+        Exchange rejected = send(gateway, failsOpen, "POST /api/Method", "Content-Type: application/grpc");
+
+        assertThat(rejected.status()).isEqualTo(200);
+        assertThat(rejected.headers())
                 .containsEntry("Grpc-Status", "8")
                 .containsEntry("Content-Type", "application/grpc");
     }

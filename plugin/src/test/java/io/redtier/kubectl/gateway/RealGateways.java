@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.crds.policy.RouteKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -139,9 +140,15 @@ final class RealGateways implements AutoCloseable {
                 http:
                   routers:
                     %1$s: {rule: "PathPrefix(`/`)", entryPoints: [%1$s], middlewares: [redtier-ratelimit-%1$s], service: %1$s}
+                    %1$s-grpc:
+                      rule: Header(`Content-Type`, `application/grpc`)
+                      entryPoints: [%1$s]
+                      middlewares: [redtier-ratelimit-%1$s%3$s]
+                      service: %1$s
                   services:
                     %1$s: {loadBalancer: {servers: [{url: "http://%2$s"}]}}
-                """.formatted(name, app));
+                """.formatted(
+                            name, app, site.names(RouteKind.GRPCRoute).isEmpty() ? "" : "-grpc"));
         }
         return arguments;
     }

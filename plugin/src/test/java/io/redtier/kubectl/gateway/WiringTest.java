@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.kubectl.gateway.EdgePolicy.Limit;
+import io.redtier.runtime.document.LimitPlans;
 import io.redtier.runtime.document.RouteEntry;
 import io.redtier.runtime.document.RouteEntry.MatchType;
 import java.time.Duration;
@@ -70,6 +71,28 @@ class WiringTest {
         assertThat(NginxWiring.server(policy.read(), null).text()).contains("proxy_read_timeout 45s;");
         assertThat(TraefikWiring.objects(policy.read()).warnings())
                 .anyMatch(warning -> warning.contains("lower rate.queueSize"));
+    }
+
+    @Test
+    void coversTheHeaderAndTheQueuesOfPlans() {
+        List<LimitPlans.Plan> slow = List.of(new LimitPlans.Plan("slow", 6, null, null));
+        policy.limit("edge", "queue", new Limit().rate(60, Duration.ofMinutes(1), 2L))
+                .plans("edge/queue", new LimitPlans(LimitPlans.Source.Header, "X-Plan", slow));
+
+        assertThat(policy.read().requests().headers()).containsExactly("x-plan");
+        assertThat(policy.read().requests().timeoutSeconds()).isEqualTo(25);
+    }
+
+    @Test
+    void traefikRewritesTheHttpStatusOfRejectedGrpcCalls() {
+        Wiring wiring = TraefikWiring.objects(policy.readForGrpc());
+        List<JsonNode> objects = objects(wiring);
+
+        assertThat(objects.get(1).at("/spec/errors/statusRewrites")).isEqualTo(parse("{'429': 200}"));
+        assertThat(objects.get(2).at("/metadata/name"))
+                .isEqualTo(examples(wiring).at("/filters/0/extensionRef/name"));
+        assertThat(objects.get(2).at("/spec/chain/middlewares").findValuesAsText("name"))
+                .containsExactly("redtier-ratelimit-status", "redtier-ratelimit");
     }
 
     @Test
