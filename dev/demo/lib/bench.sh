@@ -9,6 +9,7 @@ bench() {
     reaction) shift && bench_reaction "$@" ;;
     idle) shift && bench_idle "$@" ;;
     sidecar) shift && bench_sidecar "$@" ;;
+    gateway) shift && bench_gateway "$@" ;;
     size) shift && bench_size "$@" ;;
     policies) shift && bench_policies "$@" ;;
     sample-app) shift && bench_sample_app "$@" ;;
@@ -38,6 +39,32 @@ bench_sidecar() {
   progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar -am
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
     io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar/target/sidecar.jar" "${nginx[@]}" "$@"
+}
+
+bench_gateway() {
+  local options=() gateway
+  while [ $# -gt 0 ]; do
+    if [ "$1" != --quick ]; then
+      is_output "bench gateway" "$1" "${2:-}" || usage_error "bench gateway: '$1 ${2:-}'; use --quick, --json FILE or --page FILE"
+      options+=("$1")
+      shift
+    fi
+    options+=("$1")
+    shift
+  done
+  ensure_tools
+  for gateway in nginx traefik; do
+    "ensure_$gateway"
+    has_gateway "$gateway" || die "bench gateway needs $gateway; the reason is above."
+  done
+  rm -rf "$ROOT/dev/benchmarks/target/lib"
+  progress "built the benchmarks and the rate limit service" build_jars -pl :redtier-benchmarks,sidecar -am
+  BENCH=$(mktemp -d "$STATE/bench.XXXXXX")
+  CLUSTER_PID=
+  trap stop_bench EXIT
+  "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
+    io.redtier.benchmarks.gateway.GatewayBenchmark --sidecar "$ROOT/sidecar/target/sidecar.jar" --gateways "$GATEWAYS" \
+    --directory "$BENCH" "${options[@]}"
 }
 
 bench_size() {
