@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.crds.policy.RouteStatus;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.policy.watch.ServiceObjects;
 import io.redtier.runtime.document.GatewayCalls;
@@ -188,6 +189,41 @@ class RateLimitServiceMockTest {
                 .as("a gateway that still calls the service gets an answer")
                 .isNotNull();
         shop.policy("edge").delete();
+    }
+
+    @Test
+    void theServiceStaysWithoutLimitsWhenItsRedisNoLongerAllowsTheNamespace() {
+        world.objects().namespace("edge-host", "");
+        world.objects().redisCluster("edge-host", "redis", "noeviction", "from: All");
+        RouteObjects shop = namespace("edge-guest");
+        shop.ingress("a", "a.example");
+        shop.policy("edge", ingressRef("a"), PROXY);
+        world.edit(
+                shop.policy("edge"), policy -> policy.getSpec().getClusterRef().setNamespace("edge-host"));
+        shop.document(published -> assertThat(published.clusters()).containsOnlyKeys("edge-host/redis"));
+
+        world.edit(
+                world.client()
+                        .resources(RedisCluster.class)
+                        .inNamespace("edge-host")
+                        .withName("redis"),
+                cluster -> cluster.getSpec().setAccess(null));
+        shop.condition("edge", "Accepted", "NotAllowed");
+        assertThat(world.client()
+                        .configMaps()
+                        .inNamespace("edge-guest")
+                        .withName("ratelimitservice-gateway-redtier")
+                        .get()
+                        .getData()
+                        .get("policies.json"))
+                .doesNotContain("per-ip", "edge-host");
+        assertThat(shop.object(Deployment.class).get()).isNotNull();
+        assertThat(callers(shop)).containsExactly("edge");
+
+        shop.policy("edge").delete();
+        world.eventually(
+                "the service is gone",
+                () -> assertThat(shop.object(Deployment.class).get()).isNull());
     }
 
     @Test

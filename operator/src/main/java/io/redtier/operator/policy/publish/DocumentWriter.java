@@ -77,7 +77,7 @@ final class DocumentWriter {
         PolicyDocument document = number(content, state, known, problems);
         String json = Generations.json(document);
 
-        List<Policy> owners = resolution.inForce(inputs.policies());
+        List<Policy> owners = resolution.owners(inputs.policies());
         // The Secret first: a pod that starts between the two would have a document and no way to Redis until its
         // kubelet refreshes the volumes.
         Map<ClusterId, AclUser> users =

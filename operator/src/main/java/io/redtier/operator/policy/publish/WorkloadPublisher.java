@@ -125,7 +125,10 @@ public class WorkloadPublisher {
     private PublishResult publish(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
         PublishResult result = writer.publish(inputs, resolution, state);
         if (RateLimitService.is(inputs.workload())) {
-            services.apply(inputs.workload().namespace(), resolution.inForce(inputs.policies()));
+            services.apply(
+                    inputs.workload().namespace(),
+                    resolution.owners(inputs.policies()),
+                    resolution.decided(inputs.policies()));
         }
         return result;
     }

@@ -50,14 +50,16 @@ public class RateLimitServices {
     }
 
     /**
-     * Creates or updates the service for the policies in effect. {@link #health} reports a rejection by the API server.
+     * Creates or updates the service. {@link #health} reports a rejection by the API server.
      *
+     * @param owners the policies that decide the settings
+     * @param all the policies whose gateways may call, including rejected policies
      * @throws KubernetesClientException if a write fails for a temporary reason
      */
-    public void apply(String namespace, List<Policy> policies) {
-        ServiceSettings settings = ServiceSettings.of(policies);
-        ObjectMeta metadata = new ObjectMetaBuilder(PublishedObjects.metadata(
-                        RateLimitService.NAME, RateLimitService.workload(namespace), policies))
+    public void apply(String namespace, List<Policy> owners, List<Policy> all) {
+        ServiceSettings settings = ServiceSettings.of(owners, all);
+        ObjectMeta metadata = new ObjectMetaBuilder(
+                        PublishedObjects.metadata(RateLimitService.NAME, RateLimitService.workload(namespace), owners))
                 .addToLabels(Labels.COMPONENT, RateLimitService.COMPONENT)
                 .addToLabels("app.kubernetes.io/component", RateLimitService.COMPONENT)
                 .build();

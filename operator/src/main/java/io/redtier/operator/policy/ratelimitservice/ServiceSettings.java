@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The settings of a rate limit service, merged from {@code spec.gateway} of the policies in effect.
  *
- * @param callers the gateways of all policies
+ * @param callers the gateways of all policies, because the gateway of a rejected policy still needs an answer
  * @param resources null for the defaults
  * @param complete false while the {@code spec.gateway} of a policy is invalid
  */
@@ -32,17 +32,21 @@ record ServiceSettings(
     private static final int DEFAULT_REPLICAS = 2;
     private static final int ALL_BITS = 0xFF00;
 
-    static ServiceSettings of(List<Policy> policies) {
-        List<GatewaySpec> specs = policies.stream()
-                .sorted(Policy.BY_AGE)
-                .flatMap(policy -> policy.attachment().spec().stream())
-                .toList();
+    static ServiceSettings of(List<Policy> owners, List<Policy> all) {
+        List<GatewaySpec> specs = specs(owners);
         return new ServiceSettings(
-                specs.stream().flatMap(ServiceSettings::callers).distinct().toList(),
+                specs(all).stream().flatMap(ServiceSettings::callers).distinct().toList(),
                 given(specs, GatewaySpec::getReplicas).max(Integer::compare).orElse(DEFAULT_REPLICAS),
                 given(specs, GatewaySpec::getResources).findFirst().orElse(null),
                 given(specs, GatewaySpec::getServiceMesh).findFirst().orElse(ServiceMesh.Excluded),
-                specs.size() == policies.size());
+                specs.size() == owners.size());
+    }
+
+    private static List<GatewaySpec> specs(List<Policy> policies) {
+        return policies.stream()
+                .sorted(Policy.BY_AGE)
+                .flatMap(policy -> policy.attachment().spec().stream())
+                .toList();
     }
 
     private static <T> Stream<T> given(List<GatewaySpec> specs, Function<GatewaySpec, T> field) {

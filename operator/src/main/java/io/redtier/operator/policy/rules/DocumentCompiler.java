@@ -146,7 +146,8 @@ public final class DocumentCompiler {
                 inForce.put(policy.id(), kept.isEmpty() ? InForce.NOTHING : InForce.EARLIER);
             }
         }
-        boolean anything = inForce.values().stream().anyMatch(state -> state != InForce.NOTHING);
+        boolean anything = inForce.values().stream().anyMatch(state -> state != InForce.NOTHING)
+                || RouteDecisions.keepsService(policies, inputs);
         return new Merged(
                 inForce,
                 anything

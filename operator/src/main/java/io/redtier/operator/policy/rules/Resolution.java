@@ -25,6 +25,19 @@ public record Resolution(Map<PolicyId, Decision> decisions, Optional<PolicyDocum
                 .toList();
     }
 
+    /** Returns the policies that own the published objects: those in effect, or all if the document has none of them. */
+    public List<Policy> owners(List<Policy> policies) {
+        List<Policy> inForce = inForce(policies);
+        return inForce.isEmpty() ? decided(policies) : inForce;
+    }
+
+    /** Returns the policies that are not being deleted. */
+    public List<Policy> decided(List<Policy> policies) {
+        return policies.stream()
+                .filter(policy -> decisions.containsKey(policy.id()))
+                .toList();
+    }
+
     /** What of a policy is in force. */
     public enum InForce {
         /** What its spec says now. */

@@ -56,6 +56,17 @@ final class RouteDecisions {
                 .toList();
     }
 
+    /**
+     * Returns whether a running service stays although none of its policies may be in effect. Gateways still call the
+     * service, and some would reject all requests without it.
+     */
+    static boolean keepsService(List<Policy> policies, WorkloadInputs inputs) {
+        return RateLimitService.is(inputs.workload())
+                && inputs.published() != null
+                && inputs.published().gateway() != null
+                && !policies.isEmpty();
+    }
+
     /** Returns the document with the routes of the policies in effect. */
     static PolicyDocument withRoutes(
             PolicyDocument document, List<Policy> policies, Map<PolicyId, InForce> inForce, WorkloadInputs inputs) {

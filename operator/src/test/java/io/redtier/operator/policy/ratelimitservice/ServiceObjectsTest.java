@@ -97,11 +97,13 @@ class ServiceObjectsTest {
     }
 
     private static Deployment deployment(NamespaceLimits limits, Policy... policies) {
-        return ServiceDeployment.of(METADATA, ServiceSettings.of(List.of(policies)), INJECTION, limits);
+        return ServiceDeployment.of(
+                METADATA, ServiceSettings.of(List.of(policies), List.of(policies)), INJECTION, limits);
     }
 
     private static NetworkPolicy networkPolicy(NetworkPolicy current, Policy... policies) {
-        return ServiceNetworking.networkPolicy(METADATA, ServiceSettings.of(List.of(policies)), current);
+        return ServiceNetworking.networkPolicy(
+                METADATA, ServiceSettings.of(List.of(policies), List.of(policies)), current);
     }
 
     /** Policies of the same age are ordered by name. */
