@@ -29,11 +29,12 @@ public final class Requests {
      * segments, repeated slashes and {@code ;parameters}), so that another way to write it does not get around a limit.
      *
      * @param clientIp where it comes from
+     * @param fromTrustedProxy whether the peer of its connection is a trusted proxy
      * @throws IllegalArgumentException if its path is no percent-encoded UTF-8, or has a segment {@code ..;} or {@code
      *     %2F..}, which leads some apps up and others not, or if there is a {@code #}, from which on some apps read nothing,
      *     or a header with control characters, or not one {@code Host}
      */
-    public static RequestAttributes attributes(HttpServerRequest request, String clientIp) {
+    public static RequestAttributes attributes(HttpServerRequest request, String clientIp, boolean fromTrustedProxy) {
         checkTarget(request.uri());
         MultiMap headers = request.headers();
         if (request.version() == HttpVersion.HTTP_1_1
@@ -49,6 +50,7 @@ public final class Requests {
                 .method(request.method().name())
                 .path(countedPath(request.path()))
                 .clientIp(clientIp)
+                .fromTrustedProxy(fromTrustedProxy)
                 .headers(name -> single(headers, name))
                 .queries(name -> parameter(request, name))
                 .preflight(isPreflight(request))

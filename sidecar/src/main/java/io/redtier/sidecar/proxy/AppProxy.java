@@ -3,6 +3,7 @@ package io.redtier.sidecar.proxy;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Requests;
+import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -25,10 +26,12 @@ final class AppProxy {
     private final CorsHeaders corsHeaders;
     private final OriginClient originClient;
     private final WebSockets webSockets;
+    private final AdmittedRequests admitted;
 
-    AppProxy(Vertx vertx, AppConnections connections, CorsHeaders corsHeaders) {
+    AppProxy(Vertx vertx, AppConnections connections, CorsHeaders corsHeaders, AdmittedRequests admitted) {
+        this.admitted = admitted;
         this.connections = connections;
-        this.streaming = new ResponseStreaming(vertx);
+        this.streaming = new ResponseStreaming(vertx, admitted);
         this.corsHeaders = corsHeaders;
         this.originClient = new OriginClient(connections, streaming);
         this.webSockets = new WebSockets(connections.forUpgrades(), connections.address());
@@ -41,6 +44,8 @@ final class AppProxy {
      */
     void forward(HttpServerRequest request, ProxyInterceptor cache) {
         Forwarding.sendContinue(request);
+        // An app that echoes headers must not report a cost that the client chose.
+        admitted.takeCosts(request.headers(), null);
         if (HttpUtils.canUpgradeToWebSocket(request)) {
             webSockets.open(request);
             return;

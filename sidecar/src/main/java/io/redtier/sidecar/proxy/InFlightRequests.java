@@ -2,6 +2,7 @@ package io.redtier.sidecar.proxy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.sidecar.http.Forwarding;
+import io.redtier.sidecar.http.ResponseListener;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -35,9 +36,14 @@ public final class InFlightRequests {
 
     /** Counts what {@code next} serves. */
     public Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next) {
+        return counting(next, ResponseListener.NONE);
+    }
+
+    /** Counts what {@code next} serves, and tells the listener. A response has only one handler for each event. */
+    Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next, ResponseListener listener) {
         return request -> {
             lastNanos = System.nanoTime();
-            connectionDraining.watch(request);
+            connectionDraining.watch(request, listener);
             if (HttpUtils.canUpgradeToWebSocket(request)) {
                 // Only its peers can end it, so nobody waits for that.
                 next.handle(request);
@@ -49,6 +55,7 @@ public final class InFlightRequests {
                 if (over.compareAndSet(false, true)) {
                     lastNanos = System.nanoTime();
                     inFlight.decrementAndGet();
+                    listener.ended(request);
                 }
             };
             request.response().endHandler(done);
@@ -115,9 +122,10 @@ public final class InFlightRequests {
         }
 
         /** To be called before anything is answered. */
-        void watch(HttpServerRequest request) {
+        void watch(HttpServerRequest request, ResponseListener listener) {
             HttpServerResponse response = request.response();
             if (request.version() == HttpVersion.HTTP_2) {
+                response.headersEndHandler(all -> listener.beforeHeaders(request));
                 response.bodyEndHandler(sent -> {
                     if (isDraining()) {
                         // As late as it can be, since some clients drop what is open then. It may still reach them
@@ -128,6 +136,7 @@ public final class InFlightRequests {
                 return;
             }
             response.headersEndHandler(all -> {
+                listener.beforeHeaders(request);
                 boolean endless = request.version() == HttpVersion.HTTP_1_0
                         && !response.headers().contains(HttpHeaders.CONTENT_LENGTH);
                 // It may never send the body that it has held back, or take what follows for it.

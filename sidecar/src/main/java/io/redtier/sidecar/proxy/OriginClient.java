@@ -68,7 +68,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             }
             request.response().onSuccess(answer -> {
                 hideCacheControl(context, answer.headers());
-                ResponseStreaming.answered(context, answer, codec != null && codec.isFollowed());
+                streaming.answered(context, answer, codec != null && codec.isFollowed());
             });
             if (codec == null) {
                 request.earlyHintsHandler(hints -> InterimResponses.hint(clientRequest, hints));

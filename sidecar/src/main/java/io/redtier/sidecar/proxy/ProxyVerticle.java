@@ -6,6 +6,7 @@ import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.cors.CorsMemory;
 import io.redtier.sidecar.http.BatchedHandler;
+import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.redtier.sidecar.ratelimit.ClientAddress;
 import io.redtier.sidecar.ratelimit.RateLimitHandler;
 import io.redtier.sidecar.ratelimit.UntrustedProxies;
@@ -54,7 +55,7 @@ public final class ProxyVerticle extends AbstractVerticle {
             CorsMemory corsMemory,
             UntrustedProxies untrustedProxies) {
         this.config = config;
-        this.limiter = limiter;
+        this.limiter = limiter.withPermits();
         this.caching = caching;
         this.workers = workers;
         this.inFlightRequests = inFlightRequests;
@@ -65,6 +66,7 @@ public final class ProxyVerticle extends AbstractVerticle {
 
     @Override
     public void start(Promise<Void> started) {
+        AdmittedRequests admitted = new AdmittedRequests(limiter);
         IdleConnections idleConnections = new IdleConnections(UNFINISHED, IDLE);
         server = vertx.createHttpServer(idleConnections
                 .configure(new HttpServerOptions())
@@ -76,19 +78,23 @@ public final class ProxyVerticle extends AbstractVerticle {
                 .setPerFrameWebSocketCompressionSupported(false)
                 .setReuseAddress(true));
         idleConnections
-                .watch(vertx, server, shedding::accept, shedding.admitting(inFlightRequests.counting(chain())))
+                .watch(
+                        vertx,
+                        server,
+                        shedding::accept,
+                        shedding.admitting(inFlightRequests.counting(chain(admitted), admitted)))
                 .listen(config.listenPort(), config.listenHost())
                 .<Void>mapEmpty()
                 .onComplete(started);
     }
 
     /** The chain of a request: rate limits, then the response cache, then the app. The first two may answer it themselves. */
-    private Handler<HttpServerRequest> chain() {
+    private Handler<HttpServerRequest> chain(AdmittedRequests admitted) {
         AppConnections connections = new AppConnections(vertx, config, shedding::watchBuffer);
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 
-        AppProxy app = new AppProxy(vertx, connections, corsHeaders);
+        AppProxy app = new AppProxy(vertx, connections, corsHeaders, admitted);
         BatchedHandler cache = caching.handler(
                 vertx,
                 workers,
@@ -97,7 +103,7 @@ public final class ProxyVerticle extends AbstractVerticle {
                 connections.address(),
                 app::forward,
                 (request, problem) -> corsHeaders.answer(request, problem, true));
-        return new RateLimitHandler(vertx, workers, limiter, clientAddress, corsHeaders, cache);
+        return new RateLimitHandler(vertx, workers, limiter, admitted, clientAddress, corsHeaders, cache);
     }
 
     /** Where clients connect. */

@@ -1,6 +1,8 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.handler.codec.DateFormatter;
+import io.redtier.runtime.AdmittedRequest;
+import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,13 +32,26 @@ final class ResponseStreaming implements ProxyInterceptor {
     private static final String TRAILERS = "trailers";
     private static final String ANSWER = "redtier.answer";
     private static final String HEAD_ALONE = "redtier.head-alone";
+    private static final String ADMITTED = "redtier.admitted";
 
     private final Vertx vertx;
+    private final AdmittedRequests admittedRequests;
     private long dateSecond;
     private String date;
 
-    ResponseStreaming(Vertx vertx) {
+    ResponseStreaming(Vertx vertx, AdmittedRequests admittedRequests) {
         this.vertx = vertx;
+        this.admittedRequests = admittedRequests;
+    }
+
+    /** Keeps the request's limits, because a cost can arrive after the client's response has ended. */
+    @Override
+    public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
+        AdmittedRequest admitted = admittedRequests.of(context.request().proxiedRequest());
+        if (admitted != null) {
+            context.set(ADMITTED, admitted);
+        }
+        return context.sendRequest();
     }
 
     /** To be called before the proxy writes a request to the app. */
@@ -61,8 +76,13 @@ final class ResponseStreaming implements ProxyInterceptor {
      *
      * @param followed whether the beginning of its body has come with its head, which goes with that
      */
-    static void answered(ProxyContext context, HttpClientResponse answer, boolean followed) {
+    void answered(ProxyContext context, HttpClientResponse answer, boolean followed) {
         context.set(ANSWER, answer);
+        AdmittedRequest admitted = context.get(ADMITTED, AdmittedRequest.class);
+        admittedRequests.takeCosts(answer.headers(), admitted);
+        if (admitted != null) {
+            answer.end().onSuccess(end -> admittedRequests.takeCosts(answer.trailers(), admitted));
+        }
         if (!followed) {
             context.set(HEAD_ALONE, true);
         }
@@ -78,9 +98,13 @@ final class ResponseStreaming implements ProxyInterceptor {
         HttpServerRequest clientRequest = context.request().proxiedRequest();
         // What the cache records has another stream, and no trailers.
         boolean direct = body.stream() == answer;
+        AdmittedRequest admitted = context.get(ADMITTED, AdmittedRequest.class);
         if (direct && isWithoutBody(clientRequest, answer)) {
             answer.resume();
-            return begin(context).end();
+            return admitted == null
+                    ? begin(context).end()
+                    : SettledResponse.settle(admitted)
+                            .compose(settled -> begin(context).end());
         }
         HttpServerResponse response = begin(context);
         if (body.length() >= 0) {
@@ -93,12 +117,17 @@ final class ResponseStreaming implements ProxyInterceptor {
             if (end.failed()) {
                 sendHead(response);
             } else if (direct && !answer.trailers().isEmpty()) {
+                admittedRequests.takeCosts(answer.trailers(), null);
                 response.trailers().addAll(answer.trailers());
             }
         });
         Promise<Void> sent = Promise.promise();
-        body.stream().pipe().endOnFailure(false).to(response, sent);
-        if (context.get(HEAD_ALONE, Boolean.class) != null) {
+        body.stream()
+                .pipe()
+                .endOnFailure(false)
+                .to(admitted == null ? response : new SettledResponse(response, body.length(), admitted), sent);
+        // The head of an empty response is all of it, so it waits for the release of the permits.
+        if (context.get(HEAD_ALONE, Boolean.class) != null && (admitted == null || body.length() != 0)) {
             // Often something of the body is there by then, too.
             vertx.runOnContext(later -> sendHead(response));
         }

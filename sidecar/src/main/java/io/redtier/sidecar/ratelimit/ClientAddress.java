@@ -33,6 +33,24 @@ public final class ClientAddress {
      * @param forwarded the values of {@code X-Forwarded-For}, in the order of their headers
      */
     String of(String peer, List<String> forwarded) {
+        remember(peer);
+        if (forwarded.isEmpty()) {
+            return last.client;
+        }
+        if (!last.trusted) {
+            untrusted.saw(peer, forwarded);
+            return last.client;
+        }
+        return Network.client(last.address, forwarded, trusted).getHostAddress();
+    }
+
+    /** Returns whether the peer of a connection is a trusted proxy. */
+    boolean isTrusted(String peer) {
+        remember(peer);
+        return last.trusted;
+    }
+
+    private void remember(String peer) {
         if (!peer.equals(last.sent)) {
             InetAddress address =
                     Network.address(peer).orElseThrow(() -> new IllegalStateException("not an IP address: " + peer));
@@ -42,13 +60,5 @@ public final class ClientAddress {
                     address.getHostAddress(),
                     trusted.stream().anyMatch(network -> network.contains(address)));
         }
-        if (forwarded.isEmpty()) {
-            return last.client;
-        }
-        if (!last.trusted) {
-            untrusted.saw(peer, forwarded);
-            return last.client;
-        }
-        return Network.client(last.address, forwarded, trusted).getHostAddress();
     }
 }

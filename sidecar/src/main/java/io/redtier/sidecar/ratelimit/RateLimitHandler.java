@@ -39,6 +39,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
 
     private final Vertx vertx;
     private final RateLimiter limiter;
+    private final AdmittedRequests admitted;
     private final ClientAddress clientAddress;
     private final CorsHeaders corsHeaders;
     private final BatchedHandler next;
@@ -50,12 +51,14 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             Vertx vertx,
             WorkerExecutor workers,
             RateLimiter limiter,
+            AdmittedRequests admitted,
             ClientAddress clientAddress,
             CorsHeaders corsHeaders,
             BatchedHandler next) {
         this.vertx = vertx;
         this.requestBatcher = new RequestBatcher<>(vertx, workers, this::decide, this::apply);
         this.limiter = limiter;
+        this.admitted = admitted;
         this.clientAddress = clientAddress;
         this.corsHeaders = corsHeaders;
         this.next = next;
@@ -65,11 +68,11 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     public void handle(HttpServerRequest request) {
         RequestAttributes attributes;
         try {
+            String peer = request.remoteAddress().hostAddress();
             attributes = Requests.attributes(
                     request,
-                    clientAddress.of(
-                            request.remoteAddress().hostAddress(),
-                            request.headers().getAll(Forwarding.FORWARDED_FOR)));
+                    clientAddress.of(peer, request.headers().getAll(Forwarding.FORWARDED_FOR)),
+                    clientAddress.isTrusted(peer));
         } catch (IllegalArgumentException e) {
             // What can't be read here is nothing to ask the app about.
             corsHeaders.answer(
@@ -138,6 +141,9 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private void apply(PendingRequest pending, Outcome outcome) {
         HttpServerRequest request = pending.request();
         HttpServerResponse response = request.response();
+        if (outcome != null) {
+            admitted.add(request, outcome.decision());
+        }
         if (response.closed()) {
             return;
         }

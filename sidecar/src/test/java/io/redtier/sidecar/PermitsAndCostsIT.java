@@ -1,0 +1,211 @@
+package io.redtier.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Concurrency limits, response costs and plan headers in the sidecar. The lease is too long for permits to expire. */
+class PermitsAndCostsIT {
+    private static final Map<String, LimitEntry> LIMITS = PolicyDocuments.read(
+                    """
+            {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "hello"},
+             "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["127.0.0.1:1"]}},
+             "limits": {
+               "running": {PLACE, "keyPrefix": "rl:running:", "algorithm": "Concurrency", "rate": {"limit": 1}, "lease": "1h"},
+               "tokens": {PLACE, "keyPrefix": "rl:tokens:", "algorithm": "FixedWindow", "rate": {"limit": 100, "window": "1h"},
+                          "responseCost": {"header": "X-Cost"},
+                          "plans": {"from": "Header", "name": "X-Plan", "rates": [{"name": "pro", "limit": 1000}]}}}}
+            """.replace("PLACE", """
+                    "cluster": "shop/shop", "policy": "shop/hello", "key": [{"from": "Query", "name": "user"}]""").getBytes(StandardCharsets.UTF_8))
+            .limits();
+    private static final String UPGRADE = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+            + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n";
+
+    private static CachingWorld world;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        world = new CachingWorld(directory, Map.of("pages", CachingWorld.cache("/cached")), LIMITS);
+        world.origin.answer("/ok");
+    }
+
+    @AfterAll
+    static void stop() {
+        world.close();
+    }
+
+    private static String get(String target, String... headers) throws IOException {
+        return RawClient.ask(world.sidecar.port(), "GET", target, headers);
+    }
+
+    private static RawClient open(String target, String headers) throws IOException {
+        RawClient client = new RawClient(world.sidecar.port());
+        client.send("GET " + target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n");
+        return client;
+    }
+
+    private static BlockingQueue<HttpServerRequest> unanswered(String path) {
+        BlockingQueue<HttpServerRequest> requests = new LinkedBlockingQueue<>();
+        world.origin.answer(path, requests::add);
+        return requests;
+    }
+
+    private static String awaitPermit(String user) {
+        return await().atMost(Duration.ofMinutes(1))
+                .until(() -> get("/ok?user=" + user), answer -> answer.startsWith("HTTP/1.1 200"));
+    }
+
+    @Test
+    void aStreamHoldsItsPermitAndIsNotCutByItsOwnCost() throws Exception {
+        BlockingQueue<HttpServerRequest> requests = unanswered("/stream");
+        try (RawClient client = open("/stream?user=ann", "")) {
+            HttpServerRequest request = requests.poll(1, TimeUnit.MINUTES);
+            request.response().setChunked(true).putHeader("X-Cost", "500").write("first");
+            assertThat(client.readTo("first")).doesNotContainIgnoringCase("X-Cost");
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(get("/ok?user=ann"))
+                    .startsWith("HTTP/1.1 429")
+                    .contains("\"running\";r=0", "\"tokens\";r=0"));
+
+            request.response().end("last");
+            assertThat(client.readTo("0\r\n\r\n")).contains("last");
+            assertThat(get("/ok?user=ann"))
+                    .startsWith("HTTP/1.1 429")
+                    .contains("\"running\";r=1", "\"limit\":\"tokens\"");
+        }
+    }
+
+    @Test
+    void aClientIsNotRejectedBecauseOfItsPreviousRequest() throws IOException {
+        world.origin.answer("/empty", request -> request.response().end());
+        world.origin.answer(
+                "/none", request -> request.response().setStatusCode(204).end());
+        for (int i = 0; i < 8; i++) {
+            for (String path : new String[] {"/ok", "/empty", "/none"}) {
+                assertThat(get(path + "?user=bob")).startsWith("HTTP/1.1 20");
+            }
+        }
+    }
+
+    @Test
+    void aClientThatLeavesReturnsItsPermit() throws Exception {
+        BlockingQueue<HttpServerRequest> requests = unanswered("/slow");
+        RawClient client = open("/slow?user=carol", "");
+        assertThat(requests.poll(1, TimeUnit.MINUTES)).isNotNull();
+        assertThat(get("/ok?user=carol")).startsWith("HTTP/1.1 429").contains("allows 1 requests at a time");
+        client.close();
+        awaitPermit("carol");
+    }
+
+    @Test
+    void aFailingAppReturnsThePermit() throws IOException {
+        world.origin.answer("/crash", request -> request.connection().close());
+        assertThat(get("/crash?user=dan")).startsWith("HTTP/1.1 502");
+        awaitPermit("dan");
+        world.origin.answer(
+                "/broken",
+                request -> request.response().setChunked(true).write("half").onComplete(sent -> request.connection()
+                        .close()));
+        assertThat(get("/broken?user=dora")).doesNotEndWith("0\r\n\r\n");
+        awaitPermit("dora");
+    }
+
+    @Test
+    void aWebSocketHoldsItsPermitUntilItCloses() throws IOException {
+        world.origin.answer(
+                "/socket", request -> request.toWebSocket().onSuccess(socket -> socket.writeTextMessage("hello")));
+        try (RawClient client = open("/socket?user=eve", UPGRADE)) {
+            assertThat(client.readTo("hello")).startsWith("HTTP/1.1 101");
+            assertThat(get("/ok?user=eve")).startsWith("HTTP/1.1 429");
+        }
+        awaitPermit("eve");
+        try (RawClient client = open("/missing?user=eric", UPGRADE)) {
+            assertThat(client.readTo("\r\n\r\n")).startsWith("HTTP/1.1 404");
+            awaitPermit("eric");
+        }
+    }
+
+    @Test
+    void anHttp2StreamThatIsResetReturnsItsPermit() throws Exception {
+        world.origin.answer("/endless", request -> request.response()
+                .setChunked(true)
+                .putHeader("X-Cost", "10")
+                .write("first"));
+        Vertx vertx = Vertx.vertx();
+        try {
+            HttpClientResponse response = vertx.createHttpClient(new HttpClientOptions()
+                            .setProtocolVersion(HttpVersion.HTTP_2)
+                            .setHttp2ClearTextUpgrade(false))
+                    .request(HttpMethod.GET, world.sidecar.port(), "127.0.0.1", "/endless?user=fay")
+                    .compose(request -> request.send())
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get(1, TimeUnit.MINUTES);
+            assertThat(response.getHeader("X-Cost")).isNull();
+            assertThat(get("/ok?user=fay")).startsWith("HTTP/1.1 429");
+            response.request().reset();
+            awaitPermit("fay");
+        } finally {
+            vertx.close().toCompletionStage().toCompletableFuture().join();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"header, 40, 59", "trailer, 40, 59", "header, -40, 98", "trailer, many, 98"})
+    void chargesTheReportedCostAndHidesIt(String where, String cost, int remaining) throws IOException {
+        world.origin.answer("/costly", request -> {
+            request.response().setChunked(true).putTrailer("X-Other", "kept");
+            (where.equals("header")
+                            ? request.response().headers()
+                            : request.response().trailers())
+                    .add("X-Cost", cost);
+            request.response().end("text");
+        });
+        String user = "?user=" + where + cost;
+        assertThat(get("/costly" + user))
+                .startsWith("HTTP/1.1 200")
+                .contains("kept")
+                .doesNotContainIgnoringCase("X-Cost");
+        assertThat(get("/ok" + user)).contains("\"tokens\";r=" + remaining + ";");
+    }
+
+    @Test
+    void aCachedResponseCostsOnlyTheMinimum() throws IOException {
+        world.origin.answer("/cached", "X-Cost", "40", "Cache-Control", "public, max-age=3600");
+        assertThat(get("/cached?user=gus")).doesNotContainIgnoringCase("X-Cost");
+        assertThat(get("/cached?user=gus"))
+                .contains("answer 1", "\"tokens\";r=59;")
+                .doesNotContainIgnoringCase("X-Cost");
+        assertThat(awaitPermit("gus")).contains("\"tokens\";r=58;");
+    }
+
+    @Test
+    void aClientChoosesNeitherItsCostNorItsPlan() throws IOException {
+        world.origin.answer("/echo", request -> request.response()
+                .putHeader("X-Cost", String.valueOf(request.getHeader("X-Cost")))
+                .end());
+        assertThat(get("/echo?user=hal", "X-Cost: 50", "X-Plan: pro")).contains("\"tokens\";q=100;");
+        assertThat(get("/ok?user=hal")).contains("\"tokens\";r=98;");
+    }
+}
