@@ -42,6 +42,10 @@ class SpringWebFluxIT {
 
     @RestController
     static class Items {
+        @GetMapping("/chat/{how}")
+        public Mono<ResponseEntity<String>> chat(@PathVariable("how") String how) {
+            return Mono.fromFuture(Chat.answer(how));
+        }
 
         @GetMapping("/limited/{item}")
         public Mono<String> item(@PathVariable("item") String item) {
@@ -115,6 +119,8 @@ class SpringWebFluxIT {
             assertThat(get(shop, "/exports/ann").body()).isEqualTo("report of ann");
             assertRefused(get(shop, "/exports/ann"), "exports");
             assertThat(get(shop, "/exports/bob").statusCode()).isEqualTo(200);
+
+            Chat.verify(shop);
         }
     }
 

@@ -29,6 +29,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
@@ -49,6 +50,11 @@ class SpringWebIT {
              "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["%s"]}},
              "locks": {"payment": {"cluster": "shop/shop", "policy": "shop/catalog", "keyPrefix": "catalog:", "lease": "10s", "maxWait": "0s"}},
              "limits": {
+              "running": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:running:", "algorithm": "Concurrency",
+                "rate": {"limit": 1}, "lease": "1h", "key": [{"from": "Constant", "name": "all"}], "when": {"paths": ["/chat/**", "/shop/chat/**"]}},
+              "tokens": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:tokens:", "algorithm": "FixedWindow",
+                "rate": {"limit": 100, "window": "1h"}, "responseCost": {"header": "X-Cost"},
+                "key": [{"from": "Constant", "name": "all"}], "when": {"paths": ["/chat/**", "/shop/chat/**"]}},
               "per-client": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:client:", "algorithm": "FixedWindow",
                 "rate": {"limit": 2, "window": "1h"}, "key": [{"from": "ClientIp"}], "when": {"paths": ["/limited/**", "/shop/limited/**"]}},
               "exports": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:exports:", "algorithm": "FixedWindow",
@@ -64,6 +70,10 @@ class SpringWebIT {
 
     @RestController
     static class Exports {
+        @GetMapping("/chat/{how}")
+        public CompletableFuture<ResponseEntity<String>> chat(@PathVariable("how") String how) {
+            return Chat.answer(how);
+        }
 
         @RateLimited(value = "exports", key = "#tenant")
         @GetMapping("/exports/{tenant}")
@@ -305,5 +315,10 @@ class SpringWebIT {
                         .run())
                 .hasStackTraceContaining("refers to #oder, which is not a parameter; use one of")
                 .hasStackTraceContaining("#order");
+    }
+
+    @Test
+    void releasesPermitsAndChargesCosts() throws Exception {
+        Chat.verify(shop);
     }
 }

@@ -1,11 +1,14 @@
 package io.redtier.spring.web;
 
+import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.Network;
 import io.redtier.spring.http.ClientRequest;
 import io.redtier.spring.http.Refusal;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,15 +17,20 @@ import java.io.IOException;
 import java.security.Principal;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.springframework.core.Ordered;
 import org.springframework.web.cors.CorsUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Checks requests against the limits of the policy document, which say themselves which requests they count; refuses those over a
- * limit, lets those wait that came too early for a queue, and tells all others what is left.
+ * limit, lets those wait that came too early for a queue, and tells all others what is left. A request holds its
+ * permits until it is complete. The {@link Decision} is an attribute of the request, named as its class.
  */
 final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
+
+    private static final long MAX_WAIT_MILLIS = 500;
 
     private final RateLimiter limiter;
     private final List<Network> proxies;
@@ -30,7 +38,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
 
     /** @param proxies whose X-Forwarded-For is believed */
     RateLimitFilter(RateLimiter limiter, List<Network> proxies, int order) {
-        this.limiter = limiter;
+        this.limiter = limiter.withPermits();
         this.proxies = proxies;
         this.order = order;
     }
@@ -48,6 +56,54 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
             send(response, Refusal.of(decision, request.getContentType()));
             return;
         }
+        AdmittedRequest admitted = limiter.track(decision).orElse(null);
+        try {
+            Set<String> costHeaders = limiter.costHeaders();
+            proceed(
+                    request,
+                    costHeaders.isEmpty() ? response : new CostReportingResponse(response, costHeaders, admitted),
+                    chain,
+                    decision);
+        } finally {
+            if (admitted != null && request.isAsyncStarted()) {
+                request.getAsyncContext().addListener(new FinishOnComplete(admitted));
+            } else if (admitted != null) {
+                // The client's next request then finds the cost and the free permit, unless the response is already
+                // complete.
+                admitted.finish()
+                        .toCompletableFuture()
+                        .completeOnTimeout(null, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                        .join();
+            }
+        }
+    }
+
+    /** The container completes an asynchronous request after a timeout or an error too. */
+    private record FinishOnComplete(AdmittedRequest admitted) implements AsyncListener {
+        @Override
+        public void onComplete(AsyncEvent event) {
+            admitted.finish();
+        }
+
+        @Override
+        public void onTimeout(AsyncEvent event) {}
+
+        @Override
+        public void onError(AsyncEvent event) {
+            admitted.finish();
+        }
+
+        /** A new asynchronous cycle drops the listeners. */
+        @Override
+        public void onStartAsync(AsyncEvent event) {
+            event.getAsyncContext().addListener(this);
+        }
+    }
+
+    private static void proceed(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain, Decision decision)
+            throws ServletException, IOException {
+        request.setAttribute(Decision.class.getName(), decision);
         RateLimitHeaders.of(decision).forEach(response::setHeader);
         try {
             decision.awaitTurn();

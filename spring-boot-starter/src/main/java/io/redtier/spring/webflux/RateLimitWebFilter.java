@@ -1,5 +1,6 @@
 package io.redtier.spring.webflux;
 
+import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
@@ -11,11 +12,13 @@ import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.cors.reactive.CorsUtils;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -31,7 +34,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
 
     /** @param proxies whose X-Forwarded-For is believed */
     RateLimitWebFilter(AsyncRateLimiter limiter, List<Network> proxies, int order) {
-        this.limiter = limiter;
+        this.limiter = limiter.withPermits();
         this.proxies = proxies;
         this.order = order;
     }
@@ -47,9 +50,38 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
                 .map(Principal::getName)
                 .map(Optional::of)
                 .defaultIfEmpty(Optional.empty())
-                .flatMap(user -> Mono.fromCompletionStage(() -> limiter.check(
-                        read(exchange.getRequest(), user.orElse(null)).attributes(proxies))))
-                .flatMap(decision -> answer(exchange, chain, decision));
+                .flatMap(user -> check(exchange, chain, user.orElse(null)));
+    }
+
+    private Mono<Void> check(ServerWebExchange exchange, WebFilterChain chain, String user) {
+        CompletableFuture<Decision> decided = limiter.check(
+                        read(exchange.getRequest(), user).attributes(proxies))
+                .toCompletableFuture();
+        CompletableFuture<Optional<AdmittedRequest>> tracked = decided.thenApply(limiter::track);
+        // If the client leaves while Redis decides, the permits are released as soon as they are granted.
+        Runnable finish = () -> {
+            var unused = tracked.thenAccept(admitted -> admitted.ifPresent(AdmittedRequest::finish));
+        };
+        return Mono.fromFuture(tracked, true)
+                .flatMap(admitted -> {
+                    takeCosts(exchange.getResponse(), admitted);
+                    return answer(exchange, chain, decided.join());
+                })
+                .doOnTerminate(finish)
+                .doOnCancel(finish);
+    }
+
+    private void takeCosts(ServerHttpResponse response, Optional<AdmittedRequest> admitted) {
+        for (String name : limiter.costHeaders()) {
+            response.beforeCommit(() -> Mono.fromRunnable(() -> {
+                List<String> costs = values(response.getHeaders(), name);
+                if (!costs.isEmpty()) {
+                    admitted.ifPresent(request -> costs.forEach(cost -> request.report(name, cost)));
+                    // The method that removes a header differs between Spring 6 and 7.
+                    response.getHeaders().put(name, new ArrayList<>());
+                }
+            }));
+        }
     }
 
     private static Mono<Void> answer(ServerWebExchange exchange, WebFilterChain chain, Decision decision) {
@@ -58,6 +90,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
                     exchange,
                     Refusal.of(decision, exchange.getRequest().getHeaders().getFirst(HttpHeaders.CONTENT_TYPE)));
         }
+        exchange.getAttributes().put(Decision.class.getName(), decision);
         RateLimitHeaders.of(decision).forEach(exchange.getResponse().getHeaders()::set);
         return decision.delay().isZero()
                 ? chain.filter(exchange)

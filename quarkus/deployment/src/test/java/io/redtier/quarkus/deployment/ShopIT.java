@@ -193,4 +193,16 @@ class ShopIT {
                 .contentType("application/problem+json")
                 .body("type", equalTo("urn:redtier:problem:locked"), "status", equalTo(409));
     }
+
+    @Test
+    void releasesPermitsAndChargesCosts() {
+        var response = given().get("/chat");
+        assertThat(response.asString()).isEqualTo("free 0");
+        assertThat(response.header("X-Cost")).isNull();
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(redtier.semaphore("running").availablePermits("all")).isEqualTo(1);
+            assertThat(redtier.limiter().explain("tokens", "all").now().remaining())
+                    .isEqualTo(60);
+        });
+    }
 }

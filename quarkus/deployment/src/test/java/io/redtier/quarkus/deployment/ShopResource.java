@@ -1,9 +1,11 @@
 package io.redtier.quarkus.deployment;
 
+import io.redtier.runtime.Redtier;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -12,6 +14,9 @@ import java.util.concurrent.CompletionStage;
 public class ShopResource {
     @Inject
     Shop shop;
+
+    @Inject
+    Redtier redtier;
 
     @GET
     @Path("shop/blocking")
@@ -56,5 +61,14 @@ public class ShopResource {
         return begun.thenComposeAsync(ready -> shop.later(() -> CompletableFuture.completedFuture("never")))
                 .handle((other, refused) -> work.complete(other + ", " + refused))
                 .thenCompose(done -> answer);
+    }
+
+    /** Returns how many permits are free while the request runs. */
+    @GET
+    @Path("chat")
+    public Response chat() {
+        return Response.ok("free " + redtier.semaphore("running").availablePermits("all"))
+                .header("X-Cost", 40)
+                .build();
     }
 }

@@ -2,6 +2,7 @@ package io.redtier.quarkus.http;
 
 import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
+import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitedException;
@@ -13,6 +14,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
+import java.util.List;
 import org.jboss.resteasy.reactive.server.core.ResteasyReactiveRequestContext;
 import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestContext;
 
@@ -24,6 +26,7 @@ import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestCo
 @Singleton
 public class RateLimitFilter implements ContainerRequestFilter, ContainerResponseFilter {
     private static final String DECISION = Decision.class.getName();
+    private static final String ADMITTED = AdmittedRequest.class.getName();
 
     private final RequestLimits limits;
 
@@ -42,14 +45,23 @@ public class RateLimitFilter implements ContainerRequestFilter, ContainerRespons
         RequestAttributes attributes =
                 limits.attributes(context, server.serverRequest().unwrap(HttpServerRequest.class));
         if (BlockingOperationControl.isBlockingAllowed()) {
-            pass(context, limits.check(attributes));
+            pass(context, follow(context, server, limits.check(attributes)));
             return;
         }
         // The endpoint runs on an event loop, which others need meanwhile.
         request.suspend();
-        Workers.call(() -> pass(context, limits.check(attributes)))
+        Workers.call(() -> pass(context, follow(context, server, limits.check(attributes))))
                 .subscribe()
                 .with(passed -> request.resume(), request::resume);
+    }
+
+    /** Arranges that the request's permits are released when it is complete. */
+    private Decision follow(ContainerRequestContext context, ResteasyReactiveRequestContext server, Decision decision) {
+        limits.limiter().track(decision).ifPresent(admitted -> {
+            context.setProperty(ADMITTED, admitted);
+            server.registerCompletionCallback(failure -> admitted.finish());
+        });
+        return decision;
     }
 
     private static Decision pass(ContainerRequestContext context, Decision decision) {
@@ -69,6 +81,12 @@ public class RateLimitFilter implements ContainerRequestFilter, ContainerRespons
     /** What a method has counted, and refused, is told already. */
     @Override
     public void filter(ContainerRequestContext context, ContainerResponseContext response) {
+        for (String name : limits.limiter().costHeaders()) {
+            List<Object> costs = response.getHeaders().remove(name);
+            if (costs != null && context.getProperty(ADMITTED) instanceof AdmittedRequest admitted) {
+                costs.forEach(cost -> admitted.report(name, String.valueOf(cost)));
+            }
+        }
         if (context.getProperty(DECISION) instanceof Decision decision
                 && !response.getHeaders().containsKey("RateLimit")) {
             RateLimitHeaders.of(decision).forEach(response.getHeaders()::putSingle);

@@ -36,13 +36,17 @@ public class RequestLimits {
             Redtier redtier,
             @ConfigProperty(name = "redtier.filter.enabled", defaultValue = "true") boolean enabled,
             @ConfigProperty(name = "redtier.filter.trusted-proxies") Optional<List<String>> proxies) {
-        this.limiter = redtier.limiter();
+        this.limiter = redtier.limiter().withPermits();
         this.enabled = enabled;
         this.proxies = proxies.orElse(List.of()).stream().map(Network::parse).toList();
     }
 
     /** Has a wrong setting end the start rather than each request. */
     void start(@Observes StartupEvent event) {}
+
+    RateLimiter limiter() {
+        return limiter;
+    }
 
     boolean isEnabled() {
         return enabled;
