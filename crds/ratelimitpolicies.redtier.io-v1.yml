@@ -387,18 +387,43 @@ spec:
                         using two counters. TokenBucket: a bucket that refills at
                         a constant rate and allows bursts. LeakyBucket: a bucket that
                         drains at a constant rate; with queueSize, requests wait for
-                        their turn.'
+                        their turn. CalendarWindow: a quota for each day or month
+                        of calendar. Concurrency: a maximum number of requests in
+                        flight, across all instances.'
                       enum:
+                      - CalendarWindow
+                      - Concurrency
                       - FixedWindow
                       - LeakyBucket
                       - SlidingWindowCounter
                       - SlidingWindowLog
                       - TokenBucket
                       type: string
+                    calendar:
+                      description: The periods of the quota. Required for CalendarWindow.
+                      properties:
+                        period:
+                          description: 'Day: the quota starts again at midnight. Month:
+                            the quota starts again at midnight on the first day of
+                            each month.'
+                          enum:
+                          - Day
+                          - Month
+                          type: string
+                        timeZone:
+                          default: UTC
+                          description: 'The IANA time zone of the calendar, for example
+                            Europe/Berlin. Default: UTC.'
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                      required:
+                      - period
+                      type: object
                     cost:
                       default: 1
-                      description: 'How much of the limit one request consumes. Default:
-                        1.'
+                      description: 'How much of the limit one request consumes. With
+                        responseCost, this is the minimum. Default: 1.'
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer
@@ -473,6 +498,126 @@ spec:
                       maxItems: 4
                       minItems: 1
                       type: array
+                    lease:
+                      description: 'How long a permit of a Concurrency limit lasts
+                        without renewal. Instances renew the permits of running requests,
+                        so this is the time after which the permits of a killed pod
+                        return. At least 3s. Default: 15s.'
+                      maxLength: 28
+                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      type: string
+                    overrides:
+                      description: A plan or a rate for named subjects, at most 10000
+                        in total. An override takes precedence over the plan of a
+                        request.
+                      items:
+                        properties:
+                          burst:
+                            description: 'Replaces rate.burst. Applies only to TokenBucket.
+                              Default: the value of limit.'
+                            maximum: 1.0E9
+                            minimum: 1.0
+                            type: integer
+                          limit:
+                            description: Replaces rate.limit. With 0, all requests
+                              of the subjects are rejected.
+                            maximum: 1.0E9
+                            minimum: 0.0
+                            type: integer
+                          plan:
+                            description: Name of a plan in plans.rates. Set either
+                              plan or limit.
+                            maxLength: 128
+                            minLength: 1
+                            type: string
+                          queueSize:
+                            description: 'Replaces rate.queueSize, which must be set
+                              too. Default: rate.queueSize.'
+                            maximum: 1000000.0
+                            minimum: 1.0
+                            type: integer
+                          subjects:
+                            description: The subjects, that is, values of the key
+                              as status.limits[].topKeys shows them. Separate the
+                              parts of a key with a vertical bar. Write a secret key
+                              part as its hash, which kubectl redtier explain request
+                              shows.
+                            items:
+                              type: string
+                            maxItems: 10000
+                            minItems: 1
+                            type: array
+                        required:
+                        - subjects
+                        type: object
+                      maxItems: 10000
+                      type: array
+                    plans:
+                      description: Other rates by plan, such as free and pro. All
+                        plans share the window and the counters, so a subject that
+                        changes plans keeps its usage.
+                      properties:
+                        from:
+                          description: 'Where the plan of a request comes from. Claim:
+                            a claim of the verified token; requires spec.jwt. Header:
+                            a header, which is ignored unless the request comes from
+                            a trusted proxy. If from is not set, only overrides and
+                            the library select plans.'
+                          enum:
+                          - Claim
+                          - Header
+                          type: string
+                        name:
+                          description: Name of the claim or header that names the
+                            plan. Required with from.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        rates:
+                          description: The plans. A request without a plan, or with
+                            a plan that is not listed, gets the rate of the limit.
+                            If a claim lists several plans, the first one in this
+                            list applies.
+                          items:
+                            properties:
+                              burst:
+                                description: 'Replaces rate.burst. Applies only to
+                                  TokenBucket. Default: the value of limit.'
+                                maximum: 1.0E9
+                                minimum: 1.0
+                                type: integer
+                              limit:
+                                description: Replaces rate.limit. With 0, all requests
+                                  of the plan are rejected.
+                                maximum: 1.0E9
+                                minimum: 0.0
+                                type: integer
+                              name:
+                                description: Name of the plan, as the claim or header
+                                  has it, for example pro.
+                                maxLength: 128
+                                minLength: 1
+                                type: string
+                              queueSize:
+                                description: 'Replaces rate.queueSize, which must
+                                  be set too. Default: rate.queueSize.'
+                                maximum: 1000000.0
+                                minimum: 1.0
+                                type: integer
+                            required:
+                            - limit
+                            - name
+                            type: object
+                          maxItems: 64
+                          minItems: 1
+                          type: array
+                      required:
+                      - rates
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'from and name belong together; set both, for example
+                          from: Claim and name: plan'
+                        rule: has(self.from) == has(self.name)
                     rate:
                       description: The number of requests allowed per time window.
                       properties:
@@ -485,8 +630,8 @@ spec:
                           type: integer
                         limit:
                           description: Number of requests (the sum of their costs)
-                            allowed per window. With 0, all requests that match when
-                            are always rejected.
+                            allowed per window, per calendar period, or in flight.
+                            With 0, all requests that match when are always rejected.
                           maximum: 1.0E9
                           minimum: 0.0
                           type: integer
@@ -501,6 +646,8 @@ spec:
                         window:
                           description: The time window of limit. In each window, TokenBucket
                             refills limit tokens and LeakyBucket drains limit requests.
+                            Required, except for CalendarWindow and Concurrency, which
+                            have no window.
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
@@ -511,7 +658,6 @@ spec:
                               duration(self) >= duration('100ms')
                       required:
                       - limit
-                      - window
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .limit
@@ -541,6 +687,20 @@ spec:
                           maximum: 599.0
                           minimum: 400.0
                           type: integer
+                      type: object
+                    responseCost:
+                      description: Charges the cost that the app reports in its response,
+                        such as the tokens of a language model. The cost can exceed
+                        the limit; the subject then has to wait.
+                      properties:
+                        header:
+                          description: Name of the response header or trailer in which
+                            the app reports the cost as a number, for example X-Tokens-Used.
+                            Clients do not receive this header.
+                          pattern: ^[A-Za-z0-9_-]{1,64}$
+                          type: string
+                      required:
+                      - header
                       type: object
                     when:
                       description: 'Which requests the limit applies to. A request
@@ -703,6 +863,34 @@ spec:
                       set them, for example when: {paths: ["/users/{id}"]}'
                     rule: '!self.key.exists(k, k.from == ''PathTemplate'') || (has(self.when)
                       && has(self.when.paths))'
+                  - fieldPath: .rate.window
+                    message: 'this algorithm requires a window; set it, for example
+                      window: 1m'
+                    rule: has(self.rate.window) || self.algorithm == 'CalendarWindow'
+                      || self.algorithm == 'Concurrency'
+                  - fieldPath: .rate.window
+                    message: CalendarWindow and Concurrency have no window; remove
+                      it
+                    rule: '!has(self.rate.window) || !(self.algorithm == ''CalendarWindow''
+                      || self.algorithm == ''Concurrency'')'
+                  - fieldPath: .calendar
+                    message: 'calendar and algorithm: CalendarWindow belong together;
+                      set both, for example with calendar: {period: Month}'
+                    rule: has(self.calendar) == (self.algorithm == 'CalendarWindow')
+                  - fieldPath: .lease
+                    message: 'lease applies only to Concurrency; remove lease, or
+                      set algorithm: Concurrency'
+                    rule: '!has(self.lease) || self.algorithm == ''Concurrency'''
+                  - fieldPath: .cost
+                    message: a request takes one permit of a Concurrency limit; remove
+                      cost
+                    rule: self.algorithm != 'Concurrency' || !has(self.cost) || self.cost
+                      == 1
+                  - fieldPath: .responseCost
+                    message: 'responseCost does not apply to Concurrency or to a queue;
+                      remove it, or set algorithm: TokenBucket'
+                    rule: '!has(self.responseCost) || (self.algorithm != ''Concurrency''
+                      && !has(self.rate.queueSize))'
                 description: Limits by name.
                 maxProperties: 64
                 minProperties: 1
@@ -1150,6 +1338,32 @@ spec:
                   current version of this policy. If the policy selects several workloads,
                   this is the revision for the first workload by name.
                 type: string
+              subjectUsage:
+                description: The usage of one subject, while the annotation redtier.io/quota
+                  on a RateLimitPolicy requests it.
+                properties:
+                  error:
+                    description: Why the request failed. Absent if it succeeded.
+                    type: string
+                  limit:
+                    description: How much the subject may use.
+                    type: integer
+                  request:
+                    description: The value of the annotation redtier.io/quota that
+                      this entry answers.
+                    type: string
+                  resetTime:
+                    description: Time at which nothing counts against the subject
+                      any more (RFC 3339).
+                    type: string
+                  time:
+                    description: Time of the answer (RFC 3339).
+                    type: string
+                  used:
+                    description: How much the subject has used, or how many permits
+                      it holds. After a reset, the usage before the reset.
+                    type: integer
+                type: object
               usage:
                 description: The memory that the keys of this policy use on each Redis,
                   estimated by sampling.

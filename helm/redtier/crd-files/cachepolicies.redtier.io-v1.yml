@@ -1262,6 +1262,32 @@ spec:
                   current version of this policy. If the policy selects several workloads,
                   this is the revision for the first workload by name.
                 type: string
+              subjectUsage:
+                description: The usage of one subject, while the annotation redtier.io/quota
+                  on a RateLimitPolicy requests it.
+                properties:
+                  error:
+                    description: Why the request failed. Absent if it succeeded.
+                    type: string
+                  limit:
+                    description: How much the subject may use.
+                    type: integer
+                  request:
+                    description: The value of the annotation redtier.io/quota that
+                      this entry answers.
+                    type: string
+                  resetTime:
+                    description: Time at which nothing counts against the subject
+                      any more (RFC 3339).
+                    type: string
+                  time:
+                    description: Time of the answer (RFC 3339).
+                    type: string
+                  used:
+                    description: How much the subject has used, or how many permits
+                      it holds. After a reset, the usage before the reset.
+                    type: integer
+                type: object
               usage:
                 description: The memory that the keys of this policy use on each Redis,
                   estimated by sampling.

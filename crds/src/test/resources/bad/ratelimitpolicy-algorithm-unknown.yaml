@@ -1,4 +1,4 @@
-# spec.limits.per-user.algorithm: Unsupported value: "SlidingWindow": supported values: "FixedWindow", "LeakyBucket", "SlidingWindowCounter", "SlidingWindowLog", "TokenBucket"
+# spec.limits.per-user.algorithm: Unsupported value: "SlidingWindow": supported values: "CalendarWindow", "Concurrency", "FixedWindow", "LeakyBucket", "SlidingWindowCounter", "SlidingWindowLog", "TokenBucket"
 # <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy

@@ -10,7 +10,7 @@ public interface AdmittedRequest {
     /**
      * Charges the cost in a header or trailer of the response to each limit whose {@code responseCost} names that
      * field. If a cost is reported several times, the highest one counts. A value that is not a non-negative decimal
-     * number is ignored. A cost can be reported after {@link #finish}, for example when the client has disconnected.
+     * number is ignored. A cost can be reported after {@link #finish}.
      */
     void report(String header, String value);
 

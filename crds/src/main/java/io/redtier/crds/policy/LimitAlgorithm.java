@@ -11,5 +11,9 @@ public enum LimitAlgorithm {
     /** A bucket refilled at a constant rate; allows bursts. */
     TokenBucket,
     /** A bucket that leaks at a constant rate; requests above it are rejected, or wait in a queue. */
-    LeakyBucket
+    LeakyBucket,
+    /** A counter for each calendar day or month. */
+    CalendarWindow,
+    /** A number of requests in flight. */
+    Concurrency
 }

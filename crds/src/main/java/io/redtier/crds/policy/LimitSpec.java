@@ -5,9 +5,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.redtier.crds.Durations;
 import java.util.List;
 import lombok.Data;
 
@@ -47,6 +49,31 @@ import lombok.Data;
         message =
                 "from: PathTemplate requires patterns in when.paths; set them, for example when: {paths: [\"/users/{id}\"]}",
         fieldPath = ".key")
+@ValidationRule(
+        value = "has(self.rate.window) || self.algorithm == 'CalendarWindow' || self.algorithm == 'Concurrency'",
+        message = "this algorithm requires a window; set it, for example window: 1m",
+        fieldPath = ".rate.window")
+@ValidationRule(
+        value = "!has(self.rate.window) || !(self.algorithm == 'CalendarWindow' || self.algorithm == 'Concurrency')",
+        message = "CalendarWindow and Concurrency have no window; remove it",
+        fieldPath = ".rate.window")
+@ValidationRule(
+        value = "has(self.calendar) == (self.algorithm == 'CalendarWindow')",
+        message =
+                "calendar and algorithm: CalendarWindow belong together; set both, for example with calendar: {period: Month}",
+        fieldPath = ".calendar")
+@ValidationRule(
+        value = "!has(self.lease) || self.algorithm == 'Concurrency'",
+        message = "lease applies only to Concurrency; remove lease, or set algorithm: Concurrency",
+        fieldPath = ".lease")
+@ValidationRule(
+        value = "self.algorithm != 'Concurrency' || !has(self.cost) || self.cost == 1",
+        message = "a request takes one permit of a Concurrency limit; remove cost",
+        fieldPath = ".cost")
+@ValidationRule(
+        value = "!has(self.responseCost) || (self.algorithm != 'Concurrency' && !has(self.rate.queueSize))",
+        message = "responseCost does not apply to Concurrency or to a queue; remove it, or set algorithm: TokenBucket",
+        fieldPath = ".responseCost")
 @Data
 public class LimitSpec {
 
@@ -54,7 +81,8 @@ public class LimitSpec {
             "FixedWindow: one counter per window, which starts with the first request. SlidingWindowLog: exact for "
                     + "any interval, and stores every request. SlidingWindowCounter: nearly exact, using two counters. "
                     + "TokenBucket: a bucket that refills at a constant rate and allows bursts. LeakyBucket: a bucket that "
-                    + "drains at a constant rate; with queueSize, requests wait for their turn.")
+                    + "drains at a constant rate; with queueSize, requests wait for their turn. "
+                    + "CalendarWindow: a quota for each day or month of calendar. Concurrency: a maximum number of requests in flight, across all instances.")
     @Required
     private LimitAlgorithm algorithm;
 
@@ -73,7 +101,8 @@ public class LimitSpec {
             "Which requests the limit applies to. A request must match all fields that are set. Default: all requests.")
     private RequestMatch when;
 
-    @JsonPropertyDescription("How much of the limit one request consumes. Default: 1.")
+    @JsonPropertyDescription(
+            "How much of the limit one request consumes. With responseCost, this is the minimum. Default: 1.")
     @Min(1)
     @Max(1000000)
     @Default("1")
@@ -82,4 +111,26 @@ public class LimitSpec {
     @JsonPropertyDescription("The response to a rejected request.")
     @Default("{}")
     private LimitResponse response;
+
+    @JsonPropertyDescription(
+            "Other rates by plan, such as free and pro. All plans share the window and the counters, so a subject that changes plans keeps its usage.")
+    private LimitPlans plans;
+
+    @JsonPropertyDescription(
+            "A plan or a rate for named subjects, at most 10000 in total. An override takes precedence over the plan of a request.")
+    @Size(max = 10000)
+    private List<LimitOverride> overrides;
+
+    @JsonPropertyDescription("The periods of the quota. Required for CalendarWindow.")
+    private QuotaCalendar calendar;
+
+    @JsonPropertyDescription(
+            "How long a permit of a Concurrency limit lasts without renewal. Instances renew the permits of running requests, so this is the time after which the permits of a killed pod return. At least 3s. Default: 15s.")
+    @Pattern(Durations.PATTERN)
+    @Size(max = Durations.MAX_LENGTH)
+    private String lease;
+
+    @JsonPropertyDescription(
+            "Charges the cost that the app reports in its response, such as the tokens of a language model. The cost can exceed the limit; the subject then has to wait.")
+    private ResponseCost responseCost;
 }

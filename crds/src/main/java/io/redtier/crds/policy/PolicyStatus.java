@@ -49,6 +49,10 @@ public class PolicyStatus {
     private EmptiedStatus emptied;
 
     @JsonPropertyDescription(
+            "The usage of one subject, while the annotation redtier.io/quota on a RateLimitPolicy requests it.")
+    private SubjectUsageStatus subjectUsage;
+
+    @JsonPropertyDescription(
             "Conditions: Accepted and Enforced. Also present while they apply: NotIntercepted (requests bypass the "
                     + "sidecar that the workload's pods request), ResponsesNotCached (sidecars do not cache responses to "
                     + "requests with cookies, and the policy does not specify whether they should), ValuesNotCached "

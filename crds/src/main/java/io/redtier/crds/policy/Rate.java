@@ -21,7 +21,7 @@ import lombok.Data;
 public class Rate {
 
     @JsonPropertyDescription(
-            "Number of requests (the sum of their costs) allowed per window. With 0, all requests that match when are"
+            "Number of requests (the sum of their costs) allowed per window, per calendar period, or in flight. With 0, all requests that match when are"
                     + " always rejected.")
     @Required
     @Min(0)
@@ -30,8 +30,7 @@ public class Rate {
 
     @JsonPropertyDescription(
             "The time window of limit. In each window, TokenBucket refills limit tokens and LeakyBucket drains limit "
-                    + "requests.")
-    @Required
+                    + "requests. Required, except for CalendarWindow and Concurrency, which have no window.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.AT_LEAST_100MS, message = Durations.AT_LEAST_100MS_MESSAGE)

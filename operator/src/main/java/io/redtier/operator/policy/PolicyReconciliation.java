@@ -7,6 +7,7 @@ import io.redtier.operator.policy.instances.InstanceReports;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
+import io.redtier.operator.policy.publish.QuotaRequests;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
@@ -50,6 +51,7 @@ public class PolicyReconciliation {
     private final InstanceReports reports;
     private final PolicyReporter reporter;
     private final CachePurge emptying;
+    private final QuotaRequests quotas;
     private final SuspendedCaches suspended;
     private final RateLimitServices services;
     private final PolicyUsage usage;
@@ -62,6 +64,7 @@ public class PolicyReconciliation {
             InstanceReports reports,
             PolicyReporter reporter,
             CachePurge emptying,
+            QuotaRequests quotas,
             SuspendedCaches suspended,
             RateLimitServices services,
             PolicyUsage usage,
@@ -72,6 +75,7 @@ public class PolicyReconciliation {
         this.reports = reports;
         this.reporter = reporter;
         this.emptying = emptying;
+        this.quotas = quotas;
         this.suspended = suspended;
         this.services = services;
         this.usage = usage;
@@ -132,6 +136,8 @@ public class PolicyReconciliation {
         if (!suspended.settle(policy, targets, before, status)) {
             return new Outcome(Optional.empty(), Optional.of(CachePurge.RETRY));
         }
+        status.setSubjectUsage(quotas.answer(
+                policy, targets, before, request -> reporter.quotaReset(object, request, policy.topKeys())));
         report(object, policy, targets, before, status);
         reportEnforced(object, before, status);
         reportService(object, before, status);

@@ -26,6 +26,7 @@ import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.instances.InstanceReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
+import io.redtier.operator.policy.publish.QuotaRequests;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
@@ -154,6 +155,7 @@ public final class PolicyWorld implements AutoCloseable {
                 reports,
                 reporter,
                 emptying,
+                new QuotaRequests(watch, kubernetes, documents, clock),
                 suspended,
                 services,
                 new PolicyUsage(watch, usage),

@@ -33,13 +33,22 @@ final class CompletionCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final Map<String, Kind> NAMED = Map.of(
-            "status", Kind.RedisCluster,
-            "slowlog", Kind.RedisCluster,
-            "failover", Kind.RedisCluster,
-            "restart", Kind.RedisCluster,
-            "approve", Kind.RedisCluster,
-            "purge", Kind.CachePolicy,
-            "gateway", Kind.RateLimitPolicy);
+            "status",
+            Kind.RedisCluster,
+            "slowlog",
+            Kind.RedisCluster,
+            "failover",
+            Kind.RedisCluster,
+            "restart",
+            Kind.RedisCluster,
+            "approve",
+            Kind.RedisCluster,
+            "purge",
+            Kind.CachePolicy,
+            "quota",
+            Kind.RateLimitPolicy,
+            "gateway",
+            Kind.RateLimitPolicy);
 
     @Parameters(arity = "0..*")
     private List<String> words = new ArrayList<>();

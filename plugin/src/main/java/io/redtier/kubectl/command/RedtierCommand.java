@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RestartCommand.class,
             ApproveCommand.class,
             PurgeCommand.class,
+            QuotaCommand.class,
             GatewayCommand.class,
             ReportCommand.class,
             CompletionCommand.class,

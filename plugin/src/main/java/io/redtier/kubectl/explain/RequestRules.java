@@ -84,8 +84,10 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
                 ? policy.demandsToken()
                         ? "rejects the request with status 401, for lack of a valid token or claim"
                         : "rejects all requests"
-                : policy.rate().limit() + " per "
-                        + Durations.format(policy.rate().window()) + ", " + policy.algorithm();
+                : policy.rate().limit() + " " + policy.periodText() + ", " + policy.algorithm()
+                        + (policy.responseCost() == null
+                                ? ""
+                                : ", cost from " + policy.responseCost().header());
         return new Limit(
                 GatewayEntry.plainLimit(preview.limit()),
                 policy.policy(),

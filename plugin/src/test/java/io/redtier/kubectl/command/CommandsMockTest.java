@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -226,6 +227,53 @@ class CommandsMockTest {
                 .isEqualTo("error: there is no cache 'product' in CachePolicy catalog; did you mean 'products'?\n");
         assertThat(kubectl.run("explain", "policy", "catalog").out())
                 .contains("default/catalog  CachePolicy", "for Deployment/catalog", "on RedisCluster default/shop");
+    }
+
+    @Test
+    void quotaHashesASecretSubjectAndRemovesItsRequest() throws Exception {
+        String policy = """
+                apiVersion: redtier.io/v1alpha1
+                kind: RateLimitPolicy
+                metadata: {namespace: default, name: api}
+                spec:
+                  clusterRef: {name: shop}
+                  targetRefs: [{kind: Deployment, name: catalog}]
+                  limits:
+                    monthly:
+                      algorithm: CalendarWindow
+                      calendar: {period: Month}
+                      rate: {limit: 10}
+                      key: [{from: Header, name: X-API-Key, secret: true}]
+                status: {}
+                """;
+        var stored = client().resource(read(policy, RateLimitPolicy.class));
+        stored.create();
+        CompletableFuture<String> operator = CompletableFuture.supplyAsync(
+                () -> {
+                    String request = Awaitility.await()
+                            .atMost(PATIENCE)
+                            .until(
+                                    () -> stored.get()
+                                            .getMetadata()
+                                            .getAnnotations()
+                                            .get("redtier.io/quota"),
+                                    Objects::nonNull);
+                    report(
+                            policy.replace(
+                                    "status: {}",
+                                    "status: {subjectUsage: {request: '" + request + "', used: 12, limit: 10}}"),
+                            RateLimitPolicy.class);
+                    return request;
+                },
+                task -> new Thread(task).start());
+
+        assertThat(kubectl.run("quota", "api", "monthly", "abc", "--timeout=3m").out())
+                .contains("12 of 10");
+        assertThat(operator.get()).startsWith("show/").endsWith("/monthly//sha256:ba7816bf8f01cfea414140de5dae2223");
+        assertThat(stored.get().getMetadata().getAnnotations()).doesNotContainKey("redtier.io/quota");
+        assertThat(kubectl.run("quota", "api", "monthly", "abc", "--reset").err())
+                .contains("--yes");
+        assertThat(kubectl.run("quota", "api", "montly", "abc").err()).contains("did you mean 'monthly'?");
     }
 
     @Test

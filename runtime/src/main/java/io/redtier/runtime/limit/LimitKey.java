@@ -176,7 +176,7 @@ final class LimitKey {
     }
 
     /** The owner of one IPv6 address has its whole /64 network, so these addresses count together. */
-    private static String client(String address) {
+    static String client(String address) {
         return address.indexOf(':') < 0
                 ? address
                 : Network.address(address).map(LimitKey::network).orElse(address);

@@ -21,8 +21,9 @@ public final class SubjectUsage {
      * @param used       the cost that counts against the limit, or the permits held; exceeds the limit during a debt
      * @param limit      how much the subject may use
      * @param resetAfter the time until nothing counts any more; zero for permits
+     * @param periodEnd  the end of a calendar quota's period in ms since 1970; 0 for other algorithms
      */
-    public record Usage(long used, long limit, Duration resetAfter) {}
+    public record Usage(long used, long limit, Duration resetAfter, long periodEnd) {}
 
     /**
      * @param subject as decisions and top keys show it
@@ -34,6 +35,15 @@ public final class SubjectUsage {
         String bounded = LimitKey.bounded(subject);
         selected = prepared.select(bounded, plan);
         call = new LimitCall(selected.policy().rate().allowsNothing() ? prepared.anyCounting() : selected, bounded, 1);
+    }
+
+    /** Returns the value of one key part as it appears in a subject. A secret value that is already hashed is kept. */
+    public static String part(String value, boolean clientAddress, boolean secret) {
+        String counted = clientAddress ? LimitKey.client(value) : value;
+        if (!secret) {
+            return LimitKey.escape(counted);
+        }
+        return value.matches("sha256:[0-9a-f]{32}") ? value : SecretValues.hash(counted);
     }
 
     /** Returns the Redis key that holds the usage. Deleting the key resets the usage. */
@@ -52,6 +62,7 @@ public final class SubjectUsage {
         return new Usage(
                 call.policy().rate().capacity() - answer.remaining(),
                 selected.policy().rate().capacity(),
-                answer.resetAfter());
+                answer.resetAfter(),
+                call.policy().calendar() == null ? 0 : answer.place());
     }
 }

@@ -131,6 +131,10 @@ class CalendarScriptIT {
         run(time, quota.key("ann"), () -> LimitCall.arguments(Mode.CHARGE, List.of(new LimitCall(quota, "ann", 7))));
         SubjectUsage usage = new SubjectUsage("q", quota.policy(), "ann", null, time::toEpochMilli);
         assertThat(usage.read(run(time, usage.key(), usage::arguments)))
-                .isEqualTo(new SubjectUsage.Usage(7, 2, Duration.ofHours(12)));
+                .isEqualTo(new SubjectUsage.Usage(
+                        7,
+                        2,
+                        Duration.ofHours(12),
+                        Instant.parse("2027-01-16T00:00:00Z").toEpochMilli()));
     }
 }

@@ -9,6 +9,7 @@ import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.limit.SubjectUsage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -65,6 +66,8 @@ public class RedisDocuments {
 
     /** The library's own script. */
     private static final String START_GENERATION = resource("/redtier/lua/cache_generation.lua");
+
+    private static final String LIMITS = resource("/redtier/lua/limits.lua");
 
     /** The longest that a value may be loaded before it is stored with the generation from before. */
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);
@@ -155,6 +158,18 @@ public class RedisDocuments {
         String life = Long.toString(ttl.multipliedBy(2).plus(LONGEST_LOAD).toMillis());
         List<String> arguments = List.of(life, KeySchema.nearChannel(keyPrefix), cache + "!", "");
         at(endpoint, redis -> redis.eval(START_GENERATION, keys, arguments));
+    }
+
+    /** Returns what a subject has used of a limit, and then deletes the usage if {@code reset} is true. */
+    public SubjectUsage.Usage readUsage(ClusterEndpoint endpoint, SubjectUsage subject, boolean reset) {
+        byte[] key = subject.key().getBytes(StandardCharsets.UTF_8);
+        return at(endpoint, redis -> {
+            Object reply = redis.eval(LIMITS.getBytes(StandardCharsets.UTF_8), List.of(key), subject.arguments());
+            if (reset) {
+                redis.del(key);
+            }
+            return subject.read((byte[]) reply);
+        });
     }
 
     private static String resource(String name) {

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  * @param suspended whether its limits let all through for now, or its caches ask the loader at every read
  * @param emptyRequest whose caches a person wants to be empty
  * @param attachment its routes; if it has any, {@code targets} includes the rate limit service of its namespace
+ * @param quotaRequest the value of the annotation of {@link QuotaRequest}, or an empty string
  */
 public record Policy(
         PolicyId id,
@@ -50,7 +51,8 @@ public record Policy(
         List<String> doubts,
         boolean suspended,
         EmptyRequest emptyRequest,
-        Attachment attachment) {
+        Attachment attachment,
+        String quotaRequest) {
 
     /** Oldest first, then by name: the earlier one of two that collide wins. */
     public static final Comparator<Policy> BY_AGE =
@@ -99,7 +101,8 @@ public record Policy(
                 doubts,
                 suspended,
                 emptyRequest,
-                Attachment.NONE);
+                Attachment.NONE,
+                "");
     }
 
     /** The RedisClusters that it names, sorted. */

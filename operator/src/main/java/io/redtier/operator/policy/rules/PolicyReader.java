@@ -95,7 +95,8 @@ public final class PolicyReader {
                 List.of(),
                 false,
                 EmptyRequest.NONE,
-                RouteTargets.read(kind, content, new ArrayList<>()));
+                RouteTargets.read(kind, content, new ArrayList<>()),
+                "");
     }
 
     private static long generation(ObjectMeta metadata) {
@@ -138,7 +139,10 @@ public final class PolicyReader {
                 doubts(spec, part),
                 PolicyFragment.isSuspended(spec),
                 emptyRequest(kind, metadata),
-                attachment);
+                attachment,
+                kind == PolicyKind.RATE_LIMIT && metadata.getAnnotations() != null
+                        ? metadata.getAnnotations().getOrDefault(QuotaRequest.ANNOTATION, "")
+                        : "");
     }
 
     private static List<String> doubts(JsonNode spec, PolicyPart part) {

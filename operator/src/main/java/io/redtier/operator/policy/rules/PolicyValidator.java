@@ -195,9 +195,13 @@ final class PolicyValidator {
 
     private static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>(ServerRequirements.warnings(policy, inputs));
+        warnings.addAll(QuotaRisks.warnings(policy, inputs));
         for (ClusterUse use : policy.uses()) {
             ClusterFacts cluster = inputs.clusters().get(use.cluster());
-            if (use.purpose() == Purpose.LIMIT && cluster.evicts()) {
+            if (use.purpose() == Purpose.LIMIT
+                    && cluster.evicts()
+                    && !QuotaRisks.isQuota(
+                            policy.part().limits().get(use.field().substring("spec.limits.".length())))) {
                 warnings.add(use.field() + ": " + use.cluster().described() + " has memory policy "
                         + cluster.evictionPolicy()
                         + " and may evict counters when its memory is full; for exact limits, use noeviction");

@@ -11,6 +11,7 @@ import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.operator.policy.rules.QuotaRequest;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.EventRecorder;
@@ -179,6 +180,15 @@ public class PolicyReporter {
                 "CachesEmptied",
                 "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + EmptyRequest.ANNOTATION
                         + "=" + emptied.getRequest());
+    }
+
+    /** Records a reset. The subject is named only if the policy allows subjects in its status. */
+    public void quotaReset(HasMetadata policy, QuotaRequest request, boolean nameSubject) {
+        events.normal(
+                policy,
+                "QuotaReset",
+                "reset the usage of " + (nameSubject ? request.subject() : "a subject") + " in the limit "
+                        + request.limit() + ", as requested by " + QuotaRequest.ANNOTATION);
     }
 
     /** All live instances run what an accepted policy says. */

@@ -172,9 +172,15 @@ class PolicyReaderTest {
                     targetRefs: [{kind: Deployment, name: catalog}]
                     defaults: {onRedisFailure: LocalShare}
                     limits:
-                      l: {algorithm: %s, rate: {limit: 10, window: 1s%s}, key: [{from: ClientIp}]}
+                      l: {algorithm: %s, %s, key: [{from: ClientIp}]}
                     """.formatted(
-                            algorithm, algorithm == LimitAlgorithm.LeakyBucket ? ", queueSize: 100" : ""));
+                            algorithm,
+                            switch (algorithm) {
+                                case CalendarWindow -> "rate: {limit: 10}, calendar: {period: Day}";
+                                case Concurrency -> "rate: {limit: 10}";
+                                case LeakyBucket -> "rate: {limit: 10, window: 1s, queueSize: 100}";
+                                default -> "rate: {limit: 10, window: 1s}";
+                            }));
 
             assertThat(policy.errors()).isEmpty();
             LimitEntry limit = policy.part().limits().get("l");

@@ -1,0 +1,178 @@
+package io.redtier.kubectl.command;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.crds.policy.SubjectUsageStatus;
+import io.redtier.kubectl.kube.ExitCode;
+import io.redtier.kubectl.kube.Kind;
+import io.redtier.kubectl.kube.Kubectl;
+import io.redtier.kubectl.kube.Names;
+import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.status.StatusReader;
+import io.redtier.kubectl.text.Table;
+import io.redtier.kubectl.text.Table.Cell;
+import io.redtier.runtime.limit.SubjectUsage;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows or resets the usage of one subject. The operator reads Redis, so the user needs no access to it. */
+@Command(name = "quota", description = "Shows or resets how much of a rate limit or quota one subject has used.")
+final class QuotaCommand extends ClusterCommand {
+
+    private static final String ANNOTATION = "redtier.io/quota";
+
+    @Parameters(index = "0", paramLabel = "RATELIMITPOLICY", description = "Name of the RateLimitPolicy.")
+    private String name;
+
+    @Parameters(index = "1", paramLabel = "LIMIT", description = "Name of the limit.")
+    private String limit;
+
+    @Parameters(
+            index = "2..*",
+            arity = "1..*",
+            paramLabel = "SUBJECT",
+            description = "The value of each part of the limit's key, such as a user name. Secret parts are hashed"
+                    + " before they are sent. With --exact, the subject as topKeys shows it.")
+    private List<String> parts;
+
+    @Option(names = "--exact", description = "Take SUBJECT as it is, without escaping or hashing it.")
+    private boolean exact;
+
+    @Option(
+            names = "--plan",
+            paramLabel = "PLAN",
+            description = "The subject's plan, which only its requests reveal. Default: the rate of the limit.")
+    private String plan;
+
+    @Option(names = "--reset", description = "Set the usage to 0.")
+    private boolean reset;
+
+    @Mixin
+    private Consent consent;
+
+    @Mixin
+    private Patience patience;
+
+    @Mixin
+    private OutputFormat output;
+
+    /**
+     * The result.
+     *
+     * @param used after a reset, the usage before it
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Usage(String subject, long used, long limit, long remaining, String resetTime, boolean reset) {}
+
+    @Override
+    int run(Kubectl kubectl, Terminal terminal) {
+        JsonNode limits = kubectl.get(Kind.RateLimitPolicy, name).at("/spec/limits");
+        if (!limits.has(limit)) {
+            List<String> known = new ArrayList<>();
+            limits.fieldNames().forEachRemaining(known::add);
+            throw Names.unknown("limit '" + limit + "' in RateLimitPolicy " + name, limit, known);
+        }
+        JsonNode spec = limits.get(limit);
+        List<String> plans = spec.at("/plans/rates").findValuesAsText("name");
+        if (plan != null && !plans.contains(plan)) {
+            throw Names.unknown("plan '" + plan + "' in limit " + limit, plan, plans);
+        }
+        String subject = subject(spec.path("key"));
+        if (reset) {
+            consent.require(terminal, "Reset the usage of " + subject + " in the limit " + limit + "?");
+        }
+        SubjectUsageStatus answer = ask(kubectl, subject);
+        if (answer.getError() != null) {
+            throw new PluginFailure(ExitCode.NOT_WELL, answer.getError());
+        }
+        Usage usage = new Usage(
+                subject,
+                answer.getUsed(),
+                answer.getLimit(),
+                reset ? answer.getLimit() : Math.max(0, answer.getLimit() - answer.getUsed()),
+                answer.getResetTime(),
+                reset);
+        output.print(terminal, usage, () -> lines(usage));
+        if (plan == null && spec.at("/plans").has("from")) {
+            terminal.say(
+                    "the limit has plans; unless the subject has an override, add --plan to see the subject's rate");
+        }
+        return ExitCode.OK;
+    }
+
+    private String subject(JsonNode key) {
+        int expected = exact ? 1 : key.size();
+        if (parts.size() != expected || parts.contains("")) {
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "the limit " + limit + " needs " + expected + " non-empty SUBJECT arguments; pass one for each part"
+                            + " of its key, or one with --exact");
+        }
+        if (exact) {
+            return parts.get(0);
+        }
+        List<String> written = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            written.add(SubjectUsage.part(
+                    parts.get(i),
+                    key.get(i).path("from").asText().equals("ClientIp"),
+                    key.get(i).path("secret").asBoolean()));
+        }
+        return String.join("|", written);
+    }
+
+    /** Removes the annotation afterwards, so that a restored policy does not repeat a reset. */
+    private SubjectUsageStatus ask(Kubectl kubectl, String subject) {
+        String request = String.join(
+                "/",
+                reset ? "reset" : "show",
+                Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
+                limit,
+                plan == null ? "" : plan.replace("%", "%25").replace("/", "%2F"),
+                subject);
+        kubectl.annotate(Kind.RateLimitPolicy, name, ANNOTATION, request);
+        SubjectUsageStatus answer = patience.await(
+                () -> answer(kubectl.get(Kind.RateLimitPolicy, name), request),
+                "the operator has not answered yet; see: kubectl redtier explain policy " + name);
+        kubectl.run(List.of("annotate", Kind.RateLimitPolicy.resource(), name, ANNOTATION + "-"));
+        return answer;
+    }
+
+    private static Optional<SubjectUsageStatus> answer(JsonNode policy, String request) {
+        Optional<SubjectUsageStatus> answer = Optional.ofNullable(
+                        StatusReader.read(policy, PolicyStatus.class).getSubjectUsage())
+                .filter(usage -> request.equals(usage.getRequest()));
+        if (answer.isEmpty()
+                && !request.equals(
+                        policy.at("/metadata/annotations").path(ANNOTATION).asText())) {
+            throw new PluginFailure(
+                    ExitCode.FAILED,
+                    "another request replaced the annotation " + ANNOTATION + "; run the command again");
+        }
+        return answer;
+    }
+
+    private static List<String> lines(Usage usage) {
+        Table table = new Table();
+        table.row(Cell.of("subject"), Cell.of(usage.subject()));
+        table.row(
+                Cell.of("used"),
+                Cell.of(
+                        usage.reset()
+                                ? "0 of " + usage.limit() + " (reset from " + usage.used() + ")"
+                                : usage.used() + " of " + usage.limit()));
+        table.row(Cell.of("remaining"), Cell.of(Long.toString(usage.remaining())));
+        if (usage.resetTime() != null) {
+            table.row(Cell.of("resets at"), Cell.of(usage.resetTime()));
+        }
+        return table.lines();
+    }
+}
