@@ -79,6 +79,11 @@ public record ClusterUsage(
         return new ClusterUsage(sampledAt, kept, biggest, memory, detail, representative, advice);
     }
 
+    /** Returns the same estimates, marked as possibly lacking a shard. */
+    public ClusterUsage asIncomplete() {
+        return new ClusterUsage(sampledAt, owners, biggest, memory, detail, false, advice);
+    }
+
     public ClusterUsage withAdvice(List<UsageAdvice> newAdvice) {
         return new ClusterUsage(sampledAt, owners, biggest, memory, detail, representative, newAdvice);
     }

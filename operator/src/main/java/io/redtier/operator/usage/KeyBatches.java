@@ -26,13 +26,13 @@ final class KeyBatches {
     /** MEMORY USAGE extrapolates a collection from five elements. Big keys are measured again with more. */
     private static final long BIG_KEY = 32 << 10;
 
-    private static final int BIG_KEYS_PER_BATCH = 4;
+    private static final int BIG_KEYS_PER_BATCH = 2;
     private static final byte[] USAGE = ascii("USAGE");
     private static final byte[] SAMPLES = ascii("SAMPLES");
     private static final byte[] MORE_ELEMENTS = ascii("200");
 
     /** So many keys of a batch with the same hash tag are no coincidence. */
-    private static final int COLOCATED = 8;
+    private static final int COLOCATED = 6;
 
     private final Connection redis;
     private final KeyOwners owners;

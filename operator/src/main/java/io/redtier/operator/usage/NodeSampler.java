@@ -20,12 +20,12 @@ import redis.clients.jedis.resps.ScanResult;
 public final class NodeSampler {
 
     /** The default pace. A key costs Redis a few microseconds. */
-    public static final int KEYS_PER_SECOND = 2000;
+    public static final int KEYS_PER_SECOND = 1250;
 
-    private static final int BATCH = 100;
+    private static final int BATCH = 50;
 
-    /** A round ends after this many batches: after 10 s at the default pace. */
-    private static final int BATCHES_PER_ROUND = 200;
+    private static final long SECONDS_PER_ROUND = 10;
+    private static final int MAX_BATCHES_PER_ROUND = 400;
 
     /** Scanning a node with fewer keys costs no more than asking whether its data has changed. */
     private static final int FEW_KEYS = 1000;
@@ -105,8 +105,7 @@ public final class NodeSampler {
     private void scan(Jedis redis, KeyOwners owners, int keysPerSecond, Instant now) throws InterruptedException {
         boolean triesSizes = !now.isBefore(unsizedUntil);
         KeyBatches batches = new KeyBatches(redis.getConnection(), owners, passStart.sharded(), triesSizes);
-        // A slow pace gets shorter rounds, so that estimates are not rarer.
-        long count = Math.max(1, Math.min(BATCHES_PER_ROUND, 10L * keysPerSecond / BATCH));
+        long count = Math.max(1, Math.min(MAX_BATCHES_PER_ROUND, SECONDS_PER_ROUND * keysPerSecond / BATCH));
         byte[] next = cursor;
         boolean ended = false;
         for (int i = 0; i < count && !ended; i++) {

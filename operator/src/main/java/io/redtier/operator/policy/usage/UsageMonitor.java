@@ -192,16 +192,23 @@ public class UsageMonitor {
                 KeyOwners owners =
                         PolicyOwners.on(redis.id(), redis.policies(), granted.getOrDefault(redis.id(), Set.of()));
                 // In a worker, because finding the endpoint may call the API server.
-                progress.round = CompletableFuture.supplyAsync(() -> endpoint(redis), workers)
-                        .thenCompose(endpoint -> endpoint == null
-                                ? CompletableFuture.completedFuture(null)
-                                : progress.sampler.round(
-                                        SampledRedis.primaries(endpoint), owners, redis.keysPerSecond(), workers));
+                progress.round = CompletableFuture.supplyAsync(() -> endpoints.find(List.of(redis.id())), workers)
+                        .thenCompose(known -> sample(redis, known, progress.sampler, owners));
             }
         }
 
-        private ClusterEndpoint endpoint(SampledRedis redis) {
-            return endpoints.find(List.of(redis.id())).endpoints().get(redis.id());
+        /** The result is null if the Redis has no primary. */
+        private CompletableFuture<ClusterUsage> sample(
+                SampledRedis redis, ClusterEndpoints.Known known, ClusterSampler sampler, KeyOwners owners) {
+            ClusterEndpoint endpoint = known.endpoints().get(redis.id());
+            if (endpoint == null) {
+                return CompletableFuture.completedFuture(null);
+            }
+            // A missing shard must not look like a namespace that has returned below its budget.
+            boolean complete = !known.doubtful().contains(redis.id())
+                    && endpoint.primaries().equals(new ClusterObject(redis.object()).connection().primaries());
+            return sampler.round(SampledRedis.primaries(endpoint), owners, redis.keysPerSecond(), workers)
+                    .thenApply(usage -> complete ? usage : usage.asIncomplete());
         }
 
         private void finish(SampledRedis redis, Progress progress) {
