@@ -75,10 +75,12 @@ class ExternalRedisIT {
         assertThat(app.status().getWorkloadLogins()).isEqualTo(WorkloadLogins.Own);
         app.assertEnforced(directory);
         assertThat(users(redis)).containsExactlyInAnyOrder("default", "somebody", user);
-        eventually("the status counts the key that belongs to no policy", () -> assertThat(app.status().getUsage())
+        eventually("the status counts the key that belongs to no policy", () -> assertThat(
+                        app.status().getUsage())
                 .isNotNull()
                 .satisfies(usage -> assertThat(usage.getUnowned().getKeys()).isEqualTo(1))
-                .satisfies(usage -> assertThat(usage.getUnowned().getMemoryBytes()).isPositive()));
+                .satisfies(
+                        usage -> assertThat(usage.getUnowned().getMemoryBytes()).isPositive()));
 
         app.client()
                 .resources(RateLimitPolicy.class)

@@ -32,6 +32,7 @@ public record Waiting(String on, String reason, String message, List<Approval> a
     /** Conditions that tell of trouble when they are true; all others when they are not. */
     private static final Set<String> TROUBLE_IF_TRUE = Set.of(
             "Degraded",
+            "BudgetExceeded",
             "DoubtfulValues",
             "SlowScript",
             "ClientsCountAsOne",

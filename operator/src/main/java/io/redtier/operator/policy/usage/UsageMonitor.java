@@ -206,7 +206,10 @@ public class UsageMonitor {
             }
             // A missing shard must not look like a namespace that has returned below its budget.
             boolean complete = !known.doubtful().contains(redis.id())
-                    && endpoint.primaries().equals(new ClusterObject(redis.object()).connection().primaries());
+                    && endpoint.primaries()
+                            .equals(new ClusterObject(redis.object())
+                                    .connection()
+                                    .primaries());
             return sampler.round(SampledRedis.primaries(endpoint), owners, redis.keysPerSecond(), workers)
                     .thenApply(usage -> complete ? usage : usage.asIncomplete());
         }
