@@ -44,9 +44,9 @@ final class VerifiedTokens {
                 .build();
     }
 
-    /** Returns an eighth of the heap, at most 64 MiB. */
+    /** Returns a sixteenth of the heap, at most 64 MiB. */
     static long defaultBytes() {
-        return Math.min(Runtime.getRuntime().maxMemory() / 8, MAX_BYTES);
+        return Math.min(Runtime.getRuntime().maxMemory() / 16, MAX_BYTES);
     }
 
     /** Returns the identity of a cached token that is still valid, or null. */

@@ -66,7 +66,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
     @Option(
             names = "--tokens",
             paramLabel = "N",
-            description = "Number of distinct tokens. Default: 1000000, or 150000 with --quick.")
+            description = "Number of distinct tokens. Default: 1000000, or 100000 with --quick.")
     private Long distinctTokens;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
@@ -113,7 +113,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
             }
             TokenContests tokens = new TokenContests(report, servers, app, redis);
             tokens.throughput(quick);
-            tokens.memory(distinctTokens != null ? distinctTokens : quick ? 150_000 : 1_000_000);
+            tokens.memory(distinctTokens != null ? distinctTokens : quick ? 100_000 : 1_000_000);
         } finally {
             delete(folder);
         }

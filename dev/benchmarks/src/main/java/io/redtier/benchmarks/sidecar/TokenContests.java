@@ -24,6 +24,7 @@ final class TokenContests {
     private static final int THREADS = 32;
     private static final int USERS = 1000;
     private static final double OF_HEADER = 0.9;
+    private static final double OF_HALF = 0.95;
     private static final double MEMORY_MIB = 160;
     private static final String BY_CLAIM = "limit by claim";
     private static final String BY_HEADER = "limit by header";
@@ -84,12 +85,21 @@ final class TokenContests {
             Operation next =
                     random -> connections.getWithHeaders("/claims", headers("distinct-" + sent.incrementAndGet()));
             double perSecond = 0;
+            double peakAtHalf = 0;
             for (long goal : new long[] {count / 4, count / 2, count}) {
+                peakAtHalf = Processes.peakMebibytes(sidecar.pid());
                 perSecond = Load.run(next, THREADS, () -> sent.get() >= goal).opsPerSecond();
                 report.say(
                         "  after %d distinct tokens: peak memory of the sidecar %.0f MiB, %.0f requests/s",
                         goal, Processes.peakMebibytes(sidecar.pid()), perSecond);
             }
+            report.add(
+                    "sidecar-growth-distinct-tokens",
+                    peakAtHalf / Processes.peakMebibytes(sidecar.pid()),
+                    OF_HALF,
+                    "half as many tokens",
+                    THREADS,
+                    perSecond);
             report.add(
                     "sidecar-memory-distinct-tokens",
                     MEMORY_MIB / Processes.peakMebibytes(sidecar.pid()),
