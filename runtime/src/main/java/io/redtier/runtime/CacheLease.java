@@ -33,7 +33,7 @@ public interface CacheLease<T> {
     void release();
 
     /**
-     * Returns this lease for a value with tags. If the cache has no tags or a tag is invalid, the value is not stored.
+     * Returns this lease for a value with tags. If the cache does not enable tags, they are ignored. Otherwise a value with an invalid tag is not stored.
      *
      * @see Cache#tagged
      */

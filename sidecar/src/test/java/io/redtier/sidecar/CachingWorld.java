@@ -139,6 +139,16 @@ final class CachingWorld implements AutoCloseable {
         }
     }
 
+    /** As a Java app of the same policies does. */
+    void invalidateTag(String tag) {
+        try (Redtier app = Redtier.builder()
+                .document(document())
+                .commandTimeout(Duration.ofSeconds(10))
+                .build()) {
+            assertThat(app.invalidateTags(List.of(tag))).isTrue();
+        }
+    }
+
     String management(String path) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + sidecar.managementPort() + path);
         return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())

@@ -79,7 +79,7 @@ public final class Policies {
                 null);
     }
 
-    /** Caches {@code products} and {@code near}, of which only the second keeps values in memory, and a lock {@code payment} with fencing and renewal, and the given limits. */
+    /** Caches {@code products}, {@code near} with a near cache and {@code tagged} with tags, a lock {@code payment} with fencing and renewal, and the given limits. */
     public static Redtier redtier(RedisProcess redis, int connections, Map<String, LimitEntry> limits) {
         return redtier(redis, connections, limits, true);
     }
@@ -122,7 +122,7 @@ public final class Policies {
                         Map.of(
                                 CLUSTER,
                                 new ClusterEntry(ClusterEntry.Mode.Standalone, List.of(address), null, tls, "")),
-                        Map.of("products", cache(null), "near", cache(NEAR)),
+                        Map.of("products", cache(null), "near", cache(NEAR), "tagged", cache(null).withTags(new CacheEntry.Tags(true, false))),
                         Map.of(
                                 "payment",
                                 new LockEntry(

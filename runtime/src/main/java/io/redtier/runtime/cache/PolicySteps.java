@@ -261,7 +261,9 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
         @Override
         public CacheLease<T> tagged(Collection<String> tags) {
-            return new HeldLease<>(load.tagged(tags), background, startedAt);
+            return load.snapshot().tagging().isEnabled()
+                    ? new HeldLease<>(load.tagged(tags), background, startedAt)
+                    : this;
         }
 
         @Override

@@ -39,9 +39,11 @@ final class BackgroundRevalidation {
     private final HttpClient client;
     private final SocketAddress app;
     private final CacheContext cacheContext;
+    private final CacheRules cacheRules;
     private final Set<String> running = new HashSet<>();
 
-    BackgroundRevalidation(HttpClient client, SocketAddress app, CacheContext cacheContext) {
+    BackgroundRevalidation(HttpClient client, SocketAddress app, CacheContext cacheContext, CacheRules cacheRules) {
+        this.cacheRules = cacheRules;
         this.client = client;
         this.app = app;
         this.cacheContext = cacheContext;
@@ -61,6 +63,9 @@ final class BackgroundRevalidation {
         HostAndPort authority = request.authority();
         MultiMap headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers());
         HOP_BY_HOP.forEach(headers::remove);
+        if (cacheRules.tagInvalidation() != null) {
+            TagHeaders.removeAll(headers);
+        }
         Forwarding.addForwarded(headers, request);
         Revalidation.setConditions(headers, cacheMatch.response());
         cacheContext
@@ -117,6 +122,11 @@ final class BackgroundRevalidation {
             CacheRequest cacheRequest,
             CacheMatch cacheMatch,
             FillLease fillLease) {
+        TagInvalidation invalidation = cacheRules.tagInvalidation();
+        if (invalidation != null) {
+            // No client waits for this response.
+            invalidation.apply(response.headers());
+        }
         CachedResponse stored = cacheMatch.response();
         boolean unchanged = response.statusCode() == 304;
         int status = unchanged ? stored.status() : response.statusCode();

@@ -36,8 +36,8 @@ record CacheContext(
     }
 
     /** Answers with a response that is in memory already. */
-    Future<Void> send(HttpServerRequest request, CachedResponse response, String status) {
+    Future<Void> send(HttpServerRequest request, CacheRule cacheRule, CachedResponse response, String status) {
         bodyMemoryBudget.reserve(response.body().length);
-        return CachedResponseWriter.send(request, response, status, now(), bodyMemoryBudget);
+        return CachedResponseWriter.send(request, response, cacheRule.hidesTags(), status, now(), bodyMemoryBudget);
     }
 }

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyResponse;
+import java.util.Set;
 
 /**
  * Fills the cache with the response to a request, or revalidates the stored one, which is served if the app fails and
@@ -155,7 +156,7 @@ final class CacheFill implements CacheInterceptor {
             bodyRecorder.drain();
             CachedResponse head = Revalidation.response(
                     status, headers, new byte[0], requestTime, cacheControl, fillLease.pathVersion());
-            return cacheContext.send(request, head, cacheStatus);
+            return cacheContext.send(request, cacheRequest.cacheRule(), head, cacheStatus);
         }
         response.headers().add(CacheStatus.NAME, cacheStatus);
         response.setBody(Body.body(bodyRecorder, body.length()));
@@ -172,21 +173,21 @@ final class CacheFill implements CacheInterceptor {
         String cacheStatus = CacheStatus.forward("stale", decision.refusal()) + "; fwd-status=304";
         if (decision.cacheControl() != null) {
             end(fresh);
-            return cacheContext.send(request, fresh, cacheStatus);
+            return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
         }
         notCacheable(decision.refusal());
         // The response is for this client alone, and so are its cookies.
         notModified
                 .getAll("Set-Cookie")
                 .forEach(cookie -> request.response().headers().add("Set-Cookie", cookie));
-        return cacheContext.send(request, fresh, cacheStatus);
+        return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
     }
 
     private Future<Void> serveStale(ProxyResponse response) {
         response.release();
         end(CollapsedLoad.Result.RETRY);
         long left = Freshness.remaining(stored, cacheRequest.cacheRule().policy(), cacheContext.now());
-        return cacheContext.send(request, stored, CacheStatus.hit(left));
+        return cacheContext.send(request, cacheRequest.cacheRule(), stored, CacheStatus.hit(left));
     }
 
     private boolean mayServeStale() {
@@ -210,6 +211,10 @@ final class CacheFill implements CacheInterceptor {
 
     private Future<Void> end(CachedResponse response) {
         releaseStored();
+        if (cacheRequest.cacheRule().policy().hasTags()) {
+            Set<String> tags = response.tags();
+            collapsedLoad.invalidatedWhen(() -> fillLease.lease().isInvalidated(tags));
+        }
         collapsedLoad.complete(new CollapsedLoad.Result(response, true, ""));
         return cacheContext
                 .runBlocking(() -> cacheContext.responseStore().store(cacheRequest, cacheMatch, fillLease, response))

@@ -56,7 +56,7 @@ record CacheResponder(
         }
         cacheRule.steps().used(cacheMatch.found());
         String status = CacheStatus.hit(Freshness.remaining(stored, cacheRule.policy(), now));
-        CachedResponseWriter.send(request, stored, status, now, cacheContext.bodyMemoryBudget());
+        CachedResponseWriter.send(request, stored, cacheRule.hidesTags(), status, now, cacheContext.bodyMemoryBudget());
         return true;
     }
 

@@ -48,6 +48,11 @@ public record CacheRule(
         return (int) Math.min(Integer.MAX_VALUE / 2, policy.storage().maxValueSize() / 16 * 15);
     }
 
+    /** Returns whether clients get responses without their tag headers. */
+    boolean hidesTags() {
+        return policy.hasTags() && !policy.tags().forwardHeaders();
+    }
+
     boolean servesStale() {
         return policy.onRedisFailure().mode() == OnRedisFailure.Mode.ServeStale;
     }

@@ -2,6 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.limit.PathPattern;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ public final class CacheRules {
     private PolicyDocument document;
     private Function<String, CacheSteps<ResponseCacheEntry>> caches;
     private volatile List<CacheRule> rules = List.of();
+    private TagInvalidation connectedInvalidation;
+    private volatile TagInvalidation tagInvalidation;
 
     /** Takes the rules of another document, unless it is older. */
     public synchronized void update(PolicyDocument newer) {
@@ -23,7 +26,8 @@ public final class CacheRules {
     }
 
     /** Sets where the caches come from; the document may have come before. */
-    public void connect(Redtier redtier) {
+    public synchronized void connect(Redtier redtier) {
+        connectedInvalidation = new TagInvalidation(redtier::invalidateTagsAsync);
         connect((String name) -> redtier.cacheSteps(name, ResponseCacheEntry.class));
     }
 
@@ -41,7 +45,21 @@ public final class CacheRules {
                 }
             });
         }
+        boolean hasTags =
+                document != null && document.caches().values().stream().anyMatch(CacheEntry::hasTags);
+        tagInvalidation = hasTags ? connectedInvalidation : null;
         rules = List.copyOf(found);
+    }
+
+    /** Returns what carries out the app's invalidation header; null if no cache has tags, so that all headers pass. */
+    TagInvalidation tagInvalidation() {
+        return tagInvalidation;
+    }
+
+    /** Returns whether clients get no tag headers for a path. For a path that is not cached, any cache can hide them. */
+    boolean hidesTags(String path) {
+        CacheRule cacheRule = of(path);
+        return cacheRule == null ? rules.stream().anyMatch(CacheRule::hidesTags) : cacheRule.hidesTags();
     }
 
     boolean isEmpty() {

@@ -85,6 +85,11 @@ public record CachedResponse(
         return null;
     }
 
+    /** Returns the tags in its headers. */
+    Set<String> tags() {
+        return TagHeaders.tags(headerMap());
+    }
+
     /** Whether the app can be asked if it has changed. */
     boolean hasValidator() {
         return header("ETag") != null || header("Last-Modified") != null;

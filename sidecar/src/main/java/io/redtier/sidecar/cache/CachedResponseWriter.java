@@ -15,6 +15,7 @@ final class CachedResponseWriter {
     /**
      * Answers with a stored response, or 304 if the client has it already.
      *
+     * @param hidesTags        whether the tag headers are left out
      * @param status           value of {@code Cache-Status}
      * @param now              ms since 1970
      * @param bodyMemoryBudget the caller has reserved the length of the body, which is released here
@@ -22,6 +23,7 @@ final class CachedResponseWriter {
     static Future<Void> send(
             HttpServerRequest request,
             CachedResponse stored,
+            boolean hidesTags,
             String status,
             long now,
             BodyMemoryBudget bodyMemoryBudget) {
@@ -35,7 +37,7 @@ final class CachedResponseWriter {
         response.setStatusCode(notModified ? 304 : stored.status());
         for (int i = 0; i < stored.headers().size(); i += 2) {
             String name = stored.headers().get(i);
-            if (!notModified || !isOfContent(name)) {
+            if (!(notModified && isOfContent(name)) && !(hidesTags && TagHeaders.carriesTags(name))) {
                 response.headers().add(name, stored.headers().get(i + 1));
             }
         }

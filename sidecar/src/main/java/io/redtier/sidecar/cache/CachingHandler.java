@@ -198,11 +198,12 @@ final class CachingHandler {
                 // One that is to be revalidated at each use may be for its sender alone.
                 boolean reusable = response != null && Freshness.lifetime(response, cacheRule.policy()) > 0;
                 boolean mine = reusable
+                        && !collapsedLoad.isInvalidated()
                         && cacheMatch.vary().containsAll(response.vary())
                         && cacheRequest.refusal(response).isEmpty();
                 if (mine && cacheContext.bodyMemoryBudget().tryReserve(response.body().length)) {
                     cacheRule.steps().averted();
-                    cacheContext.send(request, response, CacheStatus.collapsed("miss"));
+                    cacheContext.send(request, cacheRule, response, CacheStatus.collapsed("miss"));
                 } else if (!result.cacheable()) {
                     bypassUncacheable(result.refusal());
                 } else if (response != null && !reusable || ++tries >= MAX_TRIES) {

@@ -4,6 +4,7 @@ import io.vertx.core.Handler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Collapses concurrent misses of an event loop into one request to the app (request collapsing): all wait for its result. */
 final class CollapsedLoad {
@@ -27,6 +28,7 @@ final class CollapsedLoad {
     private final List<Handler<Result>> waiting = new ArrayList<>();
     private final long startNanos = System.nanoTime();
     private Result result;
+    private BooleanSupplier invalidated = () -> false;
 
     /** @param pathVersion before it began, or null */
     CollapsedLoad(String pathVersion) {
@@ -50,6 +52,15 @@ final class CollapsedLoad {
     /** Whether others need not wait for it any more: an app may never end what it has begun. */
     boolean isOverdue(Duration lease) {
         return System.nanoTime() - startNanos > lease.toNanos();
+    }
+
+    /** Sets how to tell that a tag of the response was invalidated after the app had been asked. */
+    void invalidatedWhen(BooleanSupplier condition) {
+        invalidated = condition;
+    }
+
+    boolean isInvalidated() {
+        return invalidated.getAsBoolean();
     }
 
     /** Only the first call counts. */

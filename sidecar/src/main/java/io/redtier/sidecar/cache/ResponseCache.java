@@ -49,9 +49,21 @@ public final class ResponseCache {
             BiConsumer<HttpServerRequest, Problem> refuse) {
         CacheContext cacheContext =
                 new CacheContext(vertx, workers, responseStore, bodyMemoryBudget, Clock.systemUTC());
+        BiConsumer<HttpServerRequest, ProxyInterceptor> toApp =
+                (request, cache) -> forward.accept(request, withTags(request, cache));
         CacheResponder cacheResponder = new CacheResponder(
-                cacheContext, new BackgroundRevalidation(client, app, cacheContext), forward, refuse);
-        return new Lookups(cacheRules, cacheContext, forward, new CachingHandler(cacheContext, cacheResponder));
+                cacheContext, new BackgroundRevalidation(client, app, cacheContext, cacheRules), toApp, refuse);
+        return new Lookups(cacheRules, cacheContext, toApp, new CachingHandler(cacheContext, cacheResponder));
+    }
+
+    private ProxyInterceptor withTags(HttpServerRequest request, ProxyInterceptor cache) {
+        TagInvalidation invalidation = cacheRules.tagInvalidation();
+        if (invalidation == null) {
+            return cache;
+        }
+        TagHeaders.removeAll(request.headers());
+        boolean hidesTags = !cacheRules.isEmpty() && cacheRules.hidesTags(Requests.path(request.path()));
+        return new TagInterceptor(cache, invalidation, hidesTags);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.redtier.sidecar.cache;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Sized;
 import java.util.List;
 
@@ -29,5 +30,5 @@ public sealed interface ResponseCacheEntry extends Sized
      *
      * @param id unique
      */
-    record PathVersion(String id) implements ResponseCacheEntry {}
+    record PathVersion(String id) implements ResponseCacheEntry, CacheSteps.Marker {}
 }

@@ -47,6 +47,9 @@ public final class ResponseCachingPolicy {
         if (headers.getAll("Vary").stream().anyMatch(value -> value.contains("*"))) {
             return Decision.refuse("vary");
         }
+        if (policy.hasTags() && !TagHeaders.areValid(headers)) {
+            return Decision.refuse("tags");
+        }
         String type = headers.get("Content-Type");
         if (type != null && type.toLowerCase(Locale.ROOT).startsWith("text/event-stream")) {
             return Decision.refuse("stream");

@@ -10,6 +10,7 @@ import io.redtier.sidecar.cache.ResponseCacheEntry.VaryPointer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -228,8 +229,11 @@ public final class ResponseStore {
     private void write(CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
         Duration storageTime =
                 Freshness.storageTime(response, cacheRequest.cacheRule().policy());
+        Set<String> tags = response.tags();
+        CacheLease<ResponseCacheEntry> tagged =
+                tags.isEmpty() ? fillLease.lease() : fillLease.lease().tagged(tags);
         if (cacheMatch.vary().containsAll(response.vary())) {
-            fillLease.lease().store(response, storageTime);
+            tagged.store(response, storageTime);
             return;
         }
         List<String> vary = union(cacheMatch.vary(), response.vary());
@@ -239,7 +243,7 @@ public final class ResponseStore {
                 .store(new VaryPointer(vary), cacheRequest.cacheRule().policy().ttl())) {
             varyByUrl.put(url(cacheRequest), vary);
             String key = ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers());
-            fillLease.lease().storeAt(key, response, storageTime);
+            tagged.storeAt(key, response, storageTime);
         }
     }
 

@@ -31,6 +31,7 @@ final class MethodCaches {
             "org.springframework.cache.transaction.TransactionAwareCacheDecorator";
 
     private final Map<MethodClassKey, Type> types = new ConcurrentHashMap<>();
+    private final TaggedMethods tags = new TaggedMethods();
 
     /** Returns the caches for one call: Redtier's with the method's type, all others unchanged. */
     List<Cache> forCall(Collection<? extends Cache> caches, CacheOperationInvocationContext<?> context) {
@@ -45,7 +46,11 @@ final class MethodCaches {
             typed.add(
                     adapts
                             ? ((PolicyCache) target)
-                                    .forCall(type(context), operation instanceof CacheableOperation, deferred)
+                                    .forCall(
+                                            type(context),
+                                            operation instanceof CacheableOperation,
+                                            deferred,
+                                            tags.stored(context))
                             : cache);
         }
         return typed;

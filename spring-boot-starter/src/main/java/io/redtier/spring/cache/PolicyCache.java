@@ -4,8 +4,10 @@ import io.redtier.runtime.CacheLoadException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NullValue;
@@ -36,9 +38,11 @@ class PolicyCache implements Cache {
      *
      * @param isRead         whether what is put is the result of a miss, not a change
      * @param deferredWrites whether writes wait for the commit even if those of this cache do not
+     * @param tags           derives the tags of the result; null if the method declares none
      */
-    PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites) {
-        ObjectCache typed = manager.objects(name, type);
+    PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites, Function<Object, Collection<String>> tags) {
+        ObjectCache untagged = manager.objects(name, type);
+        ObjectCache typed = tags == null ? untagged : untagged.taggedBy(tags);
         boolean deferred = transactionAware || deferredWrites;
         return isRead
                 ? new CachedCall(name, manager, typed, deferred)

@@ -3,6 +3,8 @@ package io.redtier.spring.cache;
 import io.redtier.runtime.Redtier;
 import io.redtier.spring.RedtierAutoConfiguration;
 import io.redtier.spring.RedtierCacheProperties;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -20,6 +22,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Gives the cache annotations of an application the caches of its policies. */
 @AutoConfiguration(
@@ -36,6 +40,17 @@ public class RedtierCacheAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static InterceptorReplacement redtierInterceptorReplacement(BeanFactory beans) {
         return new InterceptorReplacement(beans);
+    }
+
+    /** Carries out {@code @InvalidateTags}: outside of transactions and caches, and inside of {@code @Locked}. */
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static Advisor redtierTagAdvisor(ObjectProvider<Redtier> redtier) {
+        TaggedMethods methods = new TaggedMethods();
+        DefaultPointcutAdvisor advisor = new DefaultPointcutAdvisor(
+                methods, new TagInvalidationAdvice(methods, SingletonSupplier.of(redtier::getObject)));
+        advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 50);
+        return advisor;
     }
 
     /** An application that names another kind of cache keeps it. */

@@ -1,5 +1,7 @@
 package io.redtier.benchmarks.caches;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import glide.api.GlideClient;
 import io.redtier.benchmarks.Contest;
@@ -52,6 +54,11 @@ public final class CacheContests {
                 nearHit(threads);
             }
         }
+        for (int threads : new int[] {1, 64}) {
+            if (("tagged-hit-" + threads).contains(part)) {
+                taggedHit(threads);
+            }
+        }
         if ("bulk".contains(part)) {
             bulk();
         }
@@ -101,6 +108,28 @@ public final class CacheContests {
             report.raw(contest);
             report.add("near-hit", contest, "Redtier", "Caffeine", 0.5);
             report.addAllocation("near-hit-allocation", contest, "Redtier", "Caffeine");
+        }
+    }
+
+    /** The log holds 10 000 invalidated tags, and each value has one of them. */
+    private void taggedHit(int threads) {
+        redis.empty();
+        try (Redtier redtier = Policies.redtier(redis, threads, Map.of())) {
+            Map<String, Product> products = new LinkedHashMap<>();
+            IntStream.range(0, CacheHits.ENTRIES).mapToObj(Product::of).forEach(product -> products.put(product.id(), product));
+            String[] ids = products.keySet().toArray(String[]::new);
+            Cache<Product> plain = redtier.cache("products", Product.class);
+            Cache<Product> tagged = redtier.cache("tagged", Product.class)
+                    .taggedBy((id, product) -> List.of(id, "category:" + product.price() % 100, "catalog"));
+            tagged.invalidateTags(ids);
+            plain.putAll(products);
+            tagged.putAll(products);
+            Contest contest = new Contest("Cache hit with three tags, 10 000 keys", threads)
+                    .with("Redtier without tags", i -> plain.get(ids[i], CacheHits.UNEXPECTED))
+                    .with("Redtier", i -> tagged.get(ids[i], CacheHits.UNEXPECTED))
+                    .run(effort);
+            report.raw(contest);
+            report.add("tagged-hit", contest, "Redtier", "Redtier without tags", 0.85);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.redtier.quarkus.deployment;
 
+import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.InvalidateTags;
 import io.quarkus.cache.CacheInvalidate;
 import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.CacheResult;
@@ -60,6 +62,26 @@ public class Shop {
     @CacheResult(cacheName = "prices")
     public Uni<Part> price(String product, int amount) {
         return Uni.createFrom().item(() -> new Part(loads.incrementAndGet()));
+    }
+
+    @CacheResult(cacheName = "tagged")
+    @CacheTags("product:{#result.id}")
+    public List<Product> search(String id) {
+        return List.of(new Product(id, LocalDate.of(2026, 1, 2), List.of(new Part(loads.incrementAndGet()))));
+    }
+
+    @CacheResult(cacheName = "tagged")
+    @CacheTags("product:{#tenant.name}")
+    public Uni<Part> searchLater(Tenant tenant) {
+        return Uni.createFrom().item(() -> new Part(loads.incrementAndGet()));
+    }
+
+    @InvalidateTags("product:{#id}")
+    public void rename(String id) {}
+
+    @InvalidateTags("product:{#result}")
+    public Uni<String> renameLater(String id) {
+        return Uni.createFrom().item(id);
     }
 
     @CacheResult(cacheName = "odd")

@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
+import java.util.List;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -65,6 +66,22 @@ class ShopIT {
                 .body(
                         "checks.find { it.name == 'redtier' }.data.generation", equalTo(1),
                         "checks.find { it.name == 'redtier' }.data.'dev/redis'", equalTo(true));
+    }
+
+    @Test
+    void anInvalidatedTagDropsTheResultsThatCarryIt() {
+        Shop.Tenant tenant = new Shop.Tenant("t");
+        List<Runnable> changes = List.of(() -> shop.rename("t"), () -> shop.renameLater("t").await().indefinitely());
+        for (Runnable change : changes) {
+            List<Shop.Product> found = shop.search("t");
+            Shop.Part later = shop.searchLater(tenant).await().indefinitely();
+            shop.rename("other");
+            assertThat(shop.search("t")).isEqualTo(found);
+            assertThat(shop.searchLater(tenant).await().indefinitely()).isEqualTo(later);
+            change.run();
+            assertThat(shop.search("t")).isNotEqualTo(found);
+            assertThat(shop.searchLater(tenant).await().indefinitely()).isNotEqualTo(later);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.redtier.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.redtier.runtime.InvalidateTags;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
@@ -30,6 +31,9 @@ class TypoIT {
         @Locked(value = "orders", key = "#id.lenght")
         void property(String id) {}
 
+        @InvalidateTags("order:{#di}")
+        void tag(String id) {}
+
         @Locked("orders")
         Uni<String> later() {
             return Uni.createFrom().item("");
@@ -42,6 +46,7 @@ class TypoIT {
         assertThat(text.toString())
                 .contains("Wrong.typo: there is no parameter \"#tenat\"; use #tenant")
                 .contains("Wrong.property: java.lang.String has no property \"lenght\"")
+                .contains("Wrong.tag: there is no parameter \"di\"")
                 .contains("@Locked(\"orders\")", "return a CompletionStage");
     }
 

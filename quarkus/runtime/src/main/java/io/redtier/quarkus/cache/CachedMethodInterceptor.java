@@ -17,11 +17,11 @@ import java.util.concurrent.CompletionStage;
 // After the interceptors that invalidate, and before that of @CacheResult.
 @Priority(CacheInterceptor.BASE_PRIORITY + 1)
 public class CachedMethodInterceptor {
-    private static final ThreadLocal<Method> CALLED = new ThreadLocal<>();
+    private static final ThreadLocal<InvocationContext> CALLED = new ThreadLocal<>();
 
     @AroundInvoke
     Object announce(InvocationContext call) throws Exception {
-        CALLED.set(call.getMethod());
+        CALLED.set(call);
         try {
             return call.proceed();
         } finally {
@@ -29,11 +29,11 @@ public class CachedMethodInterceptor {
         }
     }
 
-    /** Returns the method on whose behalf the cache is read, once; null if the application reads it directly. */
-    static Method takeMethod() {
-        Method method = CALLED.get();
+    /** Returns the call on whose behalf the cache is read, once; null if the application reads it directly. */
+    static InvocationContext takeCall() {
+        InvocationContext call = CALLED.get();
         CALLED.remove();
-        return method;
+        return call;
     }
 
     /** Returns the type of what is cached of a method's result. */

@@ -1,5 +1,8 @@
 package io.redtier.quarkus.cache;
 
+import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.method.TagTemplates;
+import jakarta.interceptor.InvocationContext;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quarkus.arc.Arc;
 import io.quarkus.cache.CompositeCacheKey;
@@ -27,8 +30,15 @@ final class PolicyCache extends AbstractCache {
     private final String name;
     private final List<String> declaredTypes;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    private final Map<Method, ObjectCache> byMethod = new ConcurrentHashMap<>();
+    private final Map<Method, MethodCache> byMethod = new ConcurrentHashMap<>();
     private volatile ObjectCache untyped;
+
+    /** @param tags null if the method declares none */
+    private record MethodCache(ObjectCache objects, TagTemplates tags) {
+        ObjectCache forCall(Object[] arguments) {
+            return tags == null ? objects : objects.taggedBy(result -> tags.evaluate(arguments, result));
+        }
+    }
 
     /** @param declaredTypes what the cache's annotated methods return, as Jackson writes types */
     PolicyCache(String name, List<String> declaredTypes) {
@@ -51,12 +61,19 @@ final class PolicyCache extends AbstractCache {
 
     /** Returns the cache for the type that the calling method declares. */
     private ObjectCache forCaller() {
-        Method method = CachedMethodInterceptor.takeMethod();
-        if (method != null) {
-            return byMethod.computeIfAbsent(method, key -> objects(CachedMethodInterceptor.valueType(method)));
+        InvocationContext call = CachedMethodInterceptor.takeCall();
+        if (call != null) {
+            return byMethod.computeIfAbsent(call.getMethod(), this::ofMethod).forCall(call.getParameters());
         }
         // A pending change is plain JSON, and only the annotated methods tell its type.
         return declaredTypes.size() == 1 && isWrittenBehind() ? objects(declaredTypes.get(0)) : untyped();
+    }
+
+    private MethodCache ofMethod(Method method) {
+        CacheTags tags = method.getAnnotation(CacheTags.class);
+        return new MethodCache(
+                objects(CachedMethodInterceptor.valueType(method)),
+                tags == null ? null : TagTemplates.parse(tags.value(), method));
     }
 
     private ObjectCache untyped() {

@@ -1,0 +1,68 @@
+package io.redtier.spring.cache;
+
+import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.InvalidateTags;
+import io.redtier.runtime.method.TagTemplates;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.core.MethodClassKey;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+
+/** Reads {@link CacheTags} and {@link InvalidateTags}, and matches the methods that invalidate. Thread-safe. */
+final class TaggedMethods extends StaticMethodMatcherPointcut {
+    /** Each part is null if the method lacks its annotation. */
+    private record Tags(TagTemplates stored, TagTemplates invalidated) {}
+
+    private final Map<MethodClassKey, Tags> methods = new ConcurrentHashMap<>();
+
+    /** Spring calls it when it creates a bean, so that a malformed tag in either annotation fails the start. */
+    @Override
+    public boolean matches(Method method, Class<?> target) {
+        return invalidated(method, target) != null;
+    }
+
+    /** Returns the tags that a method invalidates, or null. */
+    TagTemplates invalidated(Method method, Class<?> target) {
+        return tags(method, target).invalidated();
+    }
+
+    /** Returns what derives the tags of a call's result, or null. */
+    Function<Object, Collection<String>> stored(CacheOperationInvocationContext<?> call) {
+        TagTemplates templates =
+                tags(call.getMethod(), call.getTarget().getClass()).stored();
+        return templates == null ? null : result -> templates.evaluate(arguments(call), result);
+    }
+
+    /** Spring has flattened variable arguments. */
+    private static Object[] arguments(CacheOperationInvocationContext<?> call) {
+        Object[] flat = call.getArgs();
+        if (!call.getMethod().isVarArgs()) {
+            return flat;
+        }
+        int last = call.getMethod().getParameterCount() - 1;
+        Object[] arguments = Arrays.copyOf(flat, last + 1);
+        arguments[last] = Arrays.copyOfRange(flat, last, flat.length);
+        return arguments;
+    }
+
+    private Tags tags(Method method, Class<?> target) {
+        return methods.computeIfAbsent(new MethodClassKey(method, target), key -> read(method, target));
+    }
+
+    private static Tags read(Method called, Class<?> target) {
+        Method method = AopUtils.getMostSpecificMethod(called, ClassUtils.getUserClass(target));
+        CacheTags stored = AnnotatedElementUtils.findMergedAnnotation(method, CacheTags.class);
+        InvalidateTags invalidated = AnnotatedElementUtils.findMergedAnnotation(method, InvalidateTags.class);
+        return new Tags(
+                stored == null ? null : TagTemplates.parse(stored.value(), method),
+                invalidated == null ? null : TagTemplates.parse(invalidated.value(), method));
+    }
+}
