@@ -8,7 +8,7 @@ spec:
   keyPrefix: "products:"
   caches:
     # Which products a search finds; short, since anybody may search for anything.
-    searches: {ttl: 1m}
+    searches: {ttl: 1m, tags: {enabled: true}}
     # Counted in Redis, written to the database every five seconds.
     views: {strategy: WriteBehind, ttl: 1h}
   locks:

@@ -70,7 +70,7 @@ public final class PolicyFiles implements AutoCloseable {
                   "workload": {"namespace": "shop", "kind": "Deployment", "name": "catalog"},
                   "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["127.0.0.1:%s"], "tls": false, "bindingPath": "shop.shop."}},
                   "caches": {
-                    "searches": {"cluster": "shop/shop", "policy": "shop/products", "keyPrefix": "products:", "ttl": "1m"},
+                    "searches": {"cluster": "shop/shop", "policy": "shop/products", "keyPrefix": "products:", "ttl": "1m", "tags": {}},
                     "views": {"cluster": "shop/shop", "policy": "shop/products", "keyPrefix": "products:", "ttl": "1h",
                       "strategy": "WriteBehind", "writeBehind": {"flushInterval": "200ms"}},
                     "posts": {"cluster": "shop/shop", "policy": "shop/community", "keyPrefix": "community:", "ttl": "1h"},

@@ -9,6 +9,10 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 
+import jakarta.inject.Inject;
+import io.redtier.runtime.Redtier;
+import io.redtier.runtime.CacheExplanation;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -23,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @QuarkusTest
 @WithTestResource(ShopBackends.class)
 class ProductSearchIT {
+    @Inject
+    Redtier redtier;
+
     @BeforeEach
     void connected() {
         ShopBackends.awaitConnected();
@@ -57,6 +64,20 @@ class ProductSearchIT {
         put("401", "{\"name\": \"Darjeeling matcha, best\", \"priceCents\": 4711}")
                 .statusCode(200);
         find("search", "match dar").body("priceCents", hasItem(4711));
+    }
+
+    @Test
+    void cachedSearchesFollowANewNameOrTagImmediately() {
+        find("search", "zanzibar").body("$", hasSize(0));
+        find("tag", "smoky").body("$", hasSize(0));
+        put("511", "{\"name\": \"Zanzibar blend\", \"priceCents\": 900}").statusCode(200);
+        put("511/tags", "{\"tags\": [\"smoky\"]}").statusCode(200);
+        find("search", "zanzibar").body("id", equalTo(List.of(511)));
+        find("tag", "smoky").body("id", equalTo(List.of(511)));
+        assertThat(redtier.cache("searches", Object.class).explain("null|smoky|400|20").where())
+                .isEqualTo(CacheExplanation.Where.REDIS);
+        put("511/tags", "{\"tags\": []}").statusCode(200);
+        find("tag", "smoky").body("$", hasSize(0));
     }
 
     @ParameterizedTest

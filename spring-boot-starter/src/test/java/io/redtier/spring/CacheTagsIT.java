@@ -86,10 +86,16 @@ class CacheTagsIT {
     @Test
     void anInvalidatedTagDropsTheResultsOfAllCaches() {
         try (ConfigurableApplicationContext app = Applications.start(Applications.builder(REDIS.server(), Shop.class)
-                .properties("redtier.caches.a.tags.enabled=true", "redtier.caches.b.ttl=1h", "redtier.caches.b.tags.enabled=true"))) {
+                .properties(
+                        "redtier.caches.a.tags.enabled=true",
+                        "redtier.caches.b.ttl=1h",
+                        "redtier.caches.b.tags.enabled=true"))) {
             Shop shop = app.getBean(Shop.class);
-            List<Supplier<Object>> reads = List.of(() -> shop.list("all", () -> {}), () -> shop.sync(5, 2), () -> shop.later(2).block());
-            Supplier<List<Object>> readAll = () -> reads.stream().map(Supplier::get).toList();
+            List<Supplier<Object>> reads =
+                    List.of(() -> shop.list("all", () -> {}), () -> shop.sync(5, 2), () -> shop.later(2)
+                            .block());
+            Supplier<List<Object>> readAll =
+                    () -> reads.stream().map(Supplier::get).toList();
             for (Runnable change : Arrays.<Runnable>asList(
                     () -> shop.change("item:2"),
                     () -> shop.changeLater(2).join(),
@@ -123,7 +129,8 @@ class CacheTagsIT {
 
     @Test
     void aMistakeInATagFailsTheStart() {
-        assertThatThrownBy(() -> Applications.builder(REDIS.server(), Typo.class).run().close())
+        assertThatThrownBy(() ->
+                        Applications.builder(REDIS.server(), Typo.class).run().close())
                 .hasStackTraceContaining("Typo.find: there is no parameter \"di\"; use #result or one of [id]");
     }
 }

@@ -62,6 +62,10 @@ import lombok.Data;
         value = "!has(self.http) || self.storage.format == 'Json'",
         message = "http caches whole responses, which cannot be stored as a Hash; set storage: {format: Json}",
         fieldPath = ".storage.format")
+@ValidationRule(
+        value = "has(self.http) || !has(self.tags) || !has(self.tags.forwardHeaders) || !self.tags.forwardHeaders",
+        message = "tags.forwardHeaders applies only to a cache of HTTP responses; remove it, or set http",
+        fieldPath = ".tags.forwardHeaders")
 @Data
 public class CacheSpec {
 
@@ -144,4 +148,9 @@ public class CacheSpec {
             "The HTTP responses that the sidecar stores in this cache, as far as their Cache-Control header allows. "
                     + "Default: none.")
     private HttpCaching http;
+
+    @JsonPropertyDescription(
+            "Lets values carry tags. Invalidating a tag drops its values in all caches of the policy. Requires version "
+                    + "0.3.0 of the library or sidecar. Default: no tags.")
+    private CacheTags tags;
 }

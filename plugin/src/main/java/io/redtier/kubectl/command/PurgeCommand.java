@@ -1,5 +1,8 @@
 package io.redtier.kubectl.command;
 
+import picocli.CommandLine.Option;
+import io.redtier.runtime.tag.TagNames;
+import io.redtier.kubectl.text.SafeText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.policy.EmptiedStatus;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Empties caches. */
 @Command(
         name = "purge",
-        description = "Purges one or all caches of a CachePolicy. After one second, no"
+        description = "Purges one or all caches of a CachePolicy, or the values with a tag. After one second, no"
                 + " client receives a value that was cached before the purge.")
 final class PurgeCommand extends ClusterCommand {
 
@@ -30,6 +33,8 @@ final class PurgeCommand extends ClusterCommand {
     private static final String ANNOTATION = "redtier.io/empty";
 
     private static final String NOT_EMPTIED = "CachesNotEmptied";
+
+    private static final int MAX_TAGS = 100;
 
     @Parameters(index = "0", paramLabel = "CACHEPOLICY", description = "Name of the CachePolicy.")
     private String name;
@@ -40,6 +45,13 @@ final class PurgeCommand extends ClusterCommand {
             paramLabel = "CACHE",
             description = "Name of the cache. Default: all caches of the policy.")
     private String cache;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            split = ",",
+            description = "Purge only the values with this tag, in all caches of the policy. Can be repeated.")
+    private List<String> tags;
 
     @Mixin
     private Consent consent;
@@ -55,18 +67,45 @@ final class PurgeCommand extends ClusterCommand {
         if (cache != null && !caches.contains(cache)) {
             throw Names.unknown("cache '" + cache + "' in CachePolicy " + name, cache, caches);
         }
-        String what = cache == null ? "all caches of " + name : "the cache " + cache;
-        consent.require(terminal, "Purge " + what + "? All values will be loaded again.");
+        String what = tags != null ? checkedTags(policy) : cache == null ? "all caches of " + name : "the cache " + cache;
+        consent.require(terminal, "Purge " + what + "? " + (tags == null ? "All" : "These") + " values will be loaded again.");
         String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
-        String request = cache == null ? time : cache + "/" + time;
+        String scope = tags == null ? cache : "tag:" + String.join(",", tags);
+        String request = scope == null ? time : scope + "/" + time;
         kubectl.annotate(Kind.CachePolicy, name, ANNOTATION, request);
         // One that is there already may be about an earlier request.
         boolean wasTroubled = trouble(policy).isPresent();
         List<String> emptied = patience.await(
                 () -> emptied(kubectl, request, wasTroubled),
                 "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name);
-        terminal.out().println("purged: " + String.join(", ", emptied));
+        terminal.out().println("purged: " + (tags == null ? "" : tagList() + " in ") + String.join(", ", emptied));
         return ExitCode.OK;
+    }
+
+    /** Returns a description of the values to purge. */
+    private String checkedTags(JsonNode policy) {
+        if (cache != null) {
+            throw new PluginFailure(ExitCode.USAGE, "a tag applies to all caches of a policy; omit the cache '" + cache + "'");
+        }
+        if (tags.isEmpty() || tags.size() > MAX_TAGS) {
+            throw new PluginFailure(ExitCode.USAGE, "--tag takes 1 to " + MAX_TAGS + " tags, not " + tags.size());
+        }
+        tags.stream().flatMap(tag -> TagNames.problem(tag).stream()).findFirst().ifPresent(problem -> {
+            throw new PluginFailure(ExitCode.USAGE, "invalid --tag: " + problem);
+        });
+        boolean enabled = false;
+        for (JsonNode spec : policy.at("/spec/caches")) {
+            enabled |= spec.has("tags") && spec.at("/tags/enabled").asBoolean(true);
+        }
+        if (!enabled) {
+            throw new PluginFailure(
+                    ExitCode.USAGE, "no cache of CachePolicy " + name + " enables tags; omit --tag to purge whole caches");
+        }
+        return "the values of " + name + " with " + tagList();
+    }
+
+    private String tagList() {
+        return (tags.size() == 1 ? "tag " : "tags ") + SafeText.of(String.join(", ", tags));
     }
 
     private Optional<List<String>> emptied(Kubectl kubectl, String request, boolean wasTroubled) {

@@ -72,6 +72,9 @@ public record KeyOwner(String what, String subject, String policy, String redisC
                     || key.equals(KeySchema.generationCopyKey(prefix, name))) {
                 return owner("purge marker of cache " + name, null, cache.policy(), cache.cluster());
             }
+            if (key.equals(KeySchema.tagLogKey(prefix))) {
+                return owner("log of invalidated tags", null, cache.policy(), cache.cluster());
+            }
             if (key.equals(KeySchema.warmUpKey(prefix, name))) {
                 return owner("warm-up marker of cache " + name, null, cache.policy(), cache.cluster());
             }

@@ -24,10 +24,12 @@ public class ProductCatalog {
 
     private final ProductTable table;
     private final Cache<Product> cache;
+    private final Cache<?> searches;
 
     ProductCatalog(ProductTable table, Redtier redtier) {
         this.table = table;
         this.cache = redtier.cache("products", Product.class);
+        this.searches = redtier.cache("searches", Object.class);
     }
 
     /** The product, from the cache if it is there, else from the database; from the database, too, without Redis. */
@@ -97,21 +99,40 @@ public class ProductCatalog {
      * @return the product as it is now; empty if there is none of this id and version
      */
     public Optional<Product> update(long id, String name, long priceCents, Long expectedVersion) {
-        return changed(id, table.update(id, name, priceCents, expectedVersion));
+        Optional<Product> before = table.find(id);
+        Optional<Product> after = table.update(id, name, priceCents, expectedVersion);
+        // If another change came in between, the previous name is unknown.
+        boolean sameName = before.isPresent()
+                && after.isPresent()
+                && before.get().version() + 1 == after.get().version()
+                && before.get().name().equals(name);
+        return changed(id, after, sameName ? List.of() : List.of(SearchTags.NAMES));
     }
 
     /** Replaces the tags; the product as it is now, or empty if there is none. */
     public Optional<Product> tag(long id, List<String> tags) {
-        return changed(id, table.tag(id, tags));
+        return changed(id, table.tag(id, tags), SearchTags.ofRetagged(id, tags));
     }
 
-    private Optional<Product> changed(long id, Optional<Product> updated) {
+    private Optional<Product> changed(long id, Optional<Product> updated, List<String> searchTags) {
         if (updated.isPresent() && !invalidate(id)) {
             LOG.warnf(
                     "product %d changed while Redis was unavailable; its old value may be served until its ttl ends",
                     id);
         }
+        if (updated.isPresent() && !searchTags.isEmpty()) {
+            invalidateSearches(searchTags);
+        }
         return updated;
+    }
+
+    /** Without Redis, outdated searches are served until their TTL expires. */
+    private void invalidateSearches(List<String> tags) {
+        try {
+            searches.invalidateTags(tags);
+        } catch (RedisUnavailableException e) {
+            LOG.warnf("could not invalidate cached searches: %s", e.getMessage());
+        }
     }
 
     /** False, too, where the policy has calls fail: what the database has done is done. */

@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * Finds products by words and tag. The cache {@code searches} keeps only which products were found: what they cost now comes
- * from the cache {@code products}, so a changed price shows at once, and a new name is found when the search expires.
- * Thread-safe; calls block.
+ * from the cache {@code products}, so a changed price shows at once. A new name or tag invalidates the affected
+ * searches by their {@link SearchTags}. Thread-safe; calls block.
  */
 @ApplicationScoped
 public class ProductSearch {
@@ -25,7 +25,8 @@ public class ProductSearch {
 
     /** The products that fit, in the order of their ids; from the database without Redis. */
     public List<Product> find(ProductQuery query) {
-        return catalog.getAll(
-                found.get(query.cacheKey(), key -> table.search(query)).value());
+        return catalog.getAll(found.taggedBy((key, ids) -> SearchTags.of(query, ids))
+                .get(query.cacheKey(), key -> table.search(query))
+                .value());
     }
 }

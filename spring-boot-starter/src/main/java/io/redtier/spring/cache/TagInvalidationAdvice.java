@@ -58,7 +58,9 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
             Supplier<CompletionStage<Boolean>> end = () -> invalidate.apply(List.copyOf(emitted));
             return flux.doOnNext(emitted::add)
                     // A subscriber that takes only the first elements cancels after changes have been made.
-                    .doOnCancel(end::get)
+                    .doOnCancel(() -> {
+                        CompletionStage<Boolean> unused = end.get();
+                    })
                     .concatWith(Mono.fromCompletionStage(end).then(Mono.empty()));
         }
     }

@@ -17,7 +17,7 @@ final class TierPolicies {
                   "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["%2$s"]}},
                   "caches": {
                     "products": {"cluster": "shop/shop", "policy": "shop/%1$s", "keyPrefix": "%1$s:", "ttl": "4h"},
-                    "searches": {"cluster": "shop/shop", "policy": "shop/%1$s", "keyPrefix": "%1$s:", "ttl": "4h"}}}
+                    "searches": {"cluster": "shop/shop", "policy": "shop/%1$s", "keyPrefix": "%1$s:", "ttl": "4h", "tags": {}}}}
                 """.formatted(app, redis);
     }
 }

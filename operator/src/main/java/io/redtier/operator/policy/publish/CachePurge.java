@@ -1,5 +1,8 @@
 package io.redtier.operator.policy.publish;
 
+import java.util.SortedMap;
+import java.util.function.BiConsumer;
+import io.redtier.runtime.tag.TagNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.crds.policy.PolicyStatus;
@@ -76,6 +79,9 @@ public class CachePurge {
         if (caches.isEmpty()) {
             return trouble(last, "NotAccepted", "no cache of this policy is in effect; see the Accepted condition");
         }
+        if (!request.tags().isEmpty()) {
+            return invalidateTags(request, caches, last);
+        }
         Optional<Set<String>> named = request.of(caches.keySet());
         if (named.isEmpty()) {
             String first = caches.keySet().iterator().next();
@@ -88,7 +94,45 @@ public class CachePurge {
                             + EmptyRequest.ANNOTATION + "=" + first + "/$(date +%s)");
         }
         caches.keySet().retainAll(named.get());
-        Map<String, String> problems = empty(caches);
+        return outcome(request, caches, empty(caches), last);
+    }
+
+    private Outcome invalidateTags(EmptyRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
+        Optional<String> invalid =
+                request.tags().stream().flatMap(tag -> TagNames.problem(tag).stream()).findFirst();
+        if (invalid.isPresent()) {
+            return trouble(last, "InvalidTag", "the annotation " + EmptyRequest.ANNOTATION + " is invalid: " + invalid.get());
+        }
+        caches.values().removeIf(cache -> !cache.hasTags());
+        if (caches.isEmpty()) {
+            return trouble(
+                    last,
+                    "TagsNotEnabled",
+                    "the annotation " + EmptyRequest.ANNOTATION + " names tags, but no cache of this policy enables tags; purge whole caches instead");
+        }
+        long[] hashes = TagNames.hashes(request.tags());
+        return outcome(
+                request,
+                caches,
+                inEach(caches, (endpoint, name) -> {
+                    SortedMap<String, CacheEntry> sharing = sharingLog(caches, name);
+                    if (sharing.firstKey().equals(name)) {
+                        redis.invalidateTags(endpoint, sharing, hashes);
+                    }
+                }),
+                last);
+    }
+
+    /** {@return the caches that share the tag log of a cache} */
+    private static SortedMap<String, CacheEntry> sharingLog(Map<String, CacheEntry> caches, String name) {
+        CacheEntry own = caches.get(name);
+        SortedMap<String, CacheEntry> sharing = new TreeMap<>(caches);
+        sharing.values().removeIf(cache -> !cache.cluster().equals(own.cluster()) || !cache.keyPrefix().equals(own.keyPrefix()));
+        return sharing;
+    }
+
+    private Outcome outcome(
+            EmptyRequest request, Map<String, CacheEntry> caches, Map<String, String> problems, EmptiedStatus last) {
         if (!problems.isEmpty()) {
             Outcome failed = trouble(
                     last,
@@ -126,6 +170,14 @@ public class CachePurge {
 
     /** {@return why some are not empty, by cache} */
     Map<String, String> empty(Map<String, CacheEntry> caches) {
+        return inEach(caches, (endpoint, name) -> {
+            CacheEntry cache = caches.get(name);
+            redis.startGeneration(endpoint, cache.keyPrefix(), name, cache.suspended() ? LONGEST_TTL : cache.ttl());
+        });
+    }
+
+    /** {@return why the action failed, by cache} */
+    private Map<String, String> inEach(Map<String, CacheEntry> caches, BiConsumer<ClusterEndpoint, String> action) {
         Set<ClusterId> clusters = caches.values().stream()
                 .map(cache -> ClusterId.parse(cache.cluster()))
                 .collect(Collectors.toSet());
@@ -139,7 +191,7 @@ public class CachePurge {
                 return;
             }
             try {
-                redis.startGeneration(endpoint, cache.keyPrefix(), name, cache.suspended() ? LONGEST_TTL : cache.ttl());
+                action.accept(endpoint, name);
             } catch (JedisException e) {
                 problems.put(name, cluster.described() + ": " + e.getMessage());
             }

@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.redis;
 
+import io.redtier.runtime.tag.TagCalls;
+import io.redtier.runtime.document.CacheEntry;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.acl.AclUser;
@@ -66,6 +68,8 @@ public class RedisDocuments {
 
     /** The library's own script. */
     private static final String START_GENERATION = resource("/redtier/lua/cache_generation.lua");
+    private static final String TAG_LOG = resource("/redtier/lua/" + TagCalls.LOG + ".lua");
+    private static final String TAG_GENERATION = resource("/redtier/lua/" + TagCalls.GENERATION + ".lua");
 
     private static final String LIMITS = resource("/redtier/lua/limits.lua");
 
@@ -170,6 +174,18 @@ public class RedisDocuments {
             }
             return subject.read((byte[]) reply);
         });
+    }
+
+    /**
+     * Invalidates tags, as the library does.
+     *
+     * @param caches those with tags and the same key prefix, by name
+     */
+    public void invalidateTags(ClusterEndpoint endpoint, Map<String, CacheEntry> caches, long[] hashes) {
+        TagCalls.Call log = TagCalls.invalidate(caches, hashes);
+        at(endpoint, redis -> redis.eval(TAG_LOG, log.keys(), log.arguments()));
+        TagCalls.generations(caches)
+                .forEach(call -> at(endpoint, redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
     }
 
     private static String resource(String name) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.rules;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -7,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * What the annotation {@link #ANNOTATION} of a CachePolicy asks for: {@code $(date +%s)} empties all caches,
- * {@code products/$(date +%s)} one of them. It is done once for each new value, as {@code kubectl rollout restart} does
+ * {@code products/$(date +%s)} one of them, and {@code tag:a,b/$(date +%s)} the values with these tags. It is done once for each new value, as {@code kubectl rollout restart} does
  * it. Pure.
  *
  * @param value of the annotation; empty if there is none
@@ -22,6 +23,17 @@ public record EmptyRequest(String value) {
 
     /** A time in any common form, so that a misspelt name never empties everything. */
     private static final Pattern TIME = Pattern.compile("[0-9][0-9TZ:.+-]{0,39}");
+
+    /** A cache's name contains no colon, so operator versions before 0.3.0 reject such a request. */
+    private static final String TAG = "tag:";
+
+    /** {@return the tags that it is about, valid or not; none if it is about whole caches} */
+    public List<String> tags() {
+        int slash = value.lastIndexOf('/');
+        return value.startsWith(TAG) && slash >= 0 && TIME.matcher(value.substring(slash + 1)).matches()
+                ? List.of(value.substring(TAG.length(), slash).split(",", -1))
+                : List.of();
+    }
 
     /**
      * {@return the caches that it is about; empty if it names none of them}

@@ -48,7 +48,7 @@ class CachePurgeMockTest {
                         "catalog",
                         "{name: redis}",
                         "emptied:",
-                        "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}}, prices: {ttl: 1h}}");
+                        "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}, tags: {}}, prices: {ttl: 1h}}");
         try (Redtier app = app(world.published(NAMESPACE))) {
             Cache<Integer> products = app.cache("products", Integer.class);
             Cache<Integer> prices = app.cache("prices", Integer.class);
@@ -78,6 +78,15 @@ class CachePurgeMockTest {
             assertThat(read(products)).as("the others stay").isEqualTo(product);
             assertThat(Conditions.find(status().getConditions(), "CachesNotEmptied"))
                     .isEmpty();
+
+            Cache<Integer> tagged = products.taggedBy((key, value) -> List.of("item/" + key));
+            tagged.putAll(Map.of("1", -1, "2", -2));
+            annotate("tag:a b/1791024002");
+            assertThat(world.condition(NAMESPACE, "catalog", "CachesNotEmptied", "InvalidTag")).contains("U+0020");
+            annotate("tag:other,item/1/1791024002");
+            assertThat(emptied("tag:other,item/1/1791024002").getCaches()).containsExactly("products");
+            world.eventually("the tagged value is loaded again", () -> assertThat(tagged.get("1", key -> 1).value()).isEqualTo(1));
+            assertThat(tagged.get("2", key -> 2).value()).isEqualTo(-2);
         }
     }
 

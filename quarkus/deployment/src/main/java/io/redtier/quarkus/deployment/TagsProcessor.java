@@ -1,38 +1,35 @@
 package io.redtier.quarkus.deployment;
 
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
-import io.quarkus.arc.deployment.InterceptorBindingRegistrarBuildItem;
+import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
-import io.quarkus.arc.processor.InterceptorBindingRegistrar;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
+import io.redtier.quarkus.cache.InvalidatingMethod;
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
 import io.smallrye.mutiny.Multi;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.stream.Stream;
+import org.jboss.jandex.AnnotationTransformation;
 
 /** Has {@link InvalidateTags} intercepted, and fails the build for mistakes in it or in {@link CacheTags}. */
 class TagsProcessor {
     @BuildStep
-    InterceptorBindingRegistrarBuildItem binding() {
-        return new InterceptorBindingRegistrarBuildItem(new InterceptorBindingRegistrar() {
-            @Override
-            public List<InterceptorBinding> getAdditionalBindings() {
-                return List.of(InterceptorBinding.of(InvalidateTags.class, member -> true));
-            }
-        });
+    AnnotationsTransformerBuildItem binding() {
+        return new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                .whenAnyMatch(InvalidateTags.class)
+                .transform(method -> method.add(InvalidatingMethod.class)));
     }
 
     @BuildStep
     AdditionalBeanBuildItem interceptor() {
-        return new AdditionalBeanBuildItem(InvalidateTagsInterceptor.class);
+        return new AdditionalBeanBuildItem(InvalidatingMethod.class, InvalidateTagsInterceptor.class);
     }
 
     @BuildStep

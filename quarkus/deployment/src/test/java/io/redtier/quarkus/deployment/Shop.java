@@ -1,10 +1,10 @@
 package io.redtier.quarkus.deployment;
 
-import io.redtier.runtime.CacheTags;
-import io.redtier.runtime.InvalidateTags;
 import io.quarkus.cache.CacheInvalidate;
 import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.CacheResult;
+import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.document.PolicyDocument;

@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
-import java.util.List;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -22,6 +21,7 @@ import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -71,7 +71,8 @@ class ShopIT {
     @Test
     void anInvalidatedTagDropsTheResultsThatCarryIt() {
         Shop.Tenant tenant = new Shop.Tenant("t");
-        List<Runnable> changes = List.of(() -> shop.rename("t"), () -> shop.renameLater("t").await().indefinitely());
+        List<Runnable> changes = List.of(
+                () -> shop.rename("t"), () -> shop.renameLater("t").await().indefinitely());
         for (Runnable change : changes) {
             List<Shop.Product> found = shop.search("t");
             Shop.Part later = shop.searchLater(tenant).await().indefinitely();

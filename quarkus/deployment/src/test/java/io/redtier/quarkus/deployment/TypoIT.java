@@ -3,8 +3,8 @@ package io.redtier.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.redtier.runtime.InvalidateTags;
 import io.quarkus.test.QuarkusUnitTest;
+import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.smallrye.mutiny.Uni;

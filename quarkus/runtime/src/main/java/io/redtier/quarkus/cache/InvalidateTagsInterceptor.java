@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Carries out {@link InvalidateTags}. */
-@InvalidateTags({})
+@InvalidatingMethod
 @Interceptor
 // Outside of transactions and caches, and inside of @Locked.
 @Priority(-50)
@@ -35,7 +35,8 @@ public class InvalidateTagsInterceptor {
     Object invalidate(InvocationContext call) throws Exception {
         TagTemplates template = templates.computeIfAbsent(
                 call.getMethod(),
-                method -> TagTemplates.parse(call.getInterceptorBinding(InvalidateTags.class).value(), method));
+                method -> TagTemplates.parse(
+                        method.getAnnotation(InvalidateTags.class).value(), method));
         Object[] arguments = call.getParameters();
         Function<Object, List<String>> tags = value -> template.evaluateValid(arguments, value);
         Object result = call.proceed();
@@ -44,8 +45,10 @@ public class InvalidateTagsInterceptor {
                     Uni.createFrom().completionStage(() -> redtier.invalidateTagsAsync(tags.apply(value)))));
         }
         if (result instanceof CompletionStage<?> stage) {
-            return stage.thenCompose(value -> redtier.invalidateTagsAsync(tags.apply(value)).thenApply(done -> value))
+            CompletionStage<?> invalidated = stage.thenCompose(value ->
+                            redtier.invalidateTagsAsync(tags.apply(value)).thenApply(done -> value))
                     .toCompletableFuture();
+            return invalidated;
         }
         redtier.invalidateTags(tags.apply(result));
         return result;

@@ -1,8 +1,5 @@
 package io.redtier.quarkus.cache;
 
-import io.redtier.runtime.CacheTags;
-import io.redtier.runtime.method.TagTemplates;
-import jakarta.interceptor.InvocationContext;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quarkus.arc.Arc;
 import io.quarkus.cache.CompositeCacheKey;
@@ -10,11 +7,14 @@ import io.quarkus.cache.DefaultCacheKey;
 import io.quarkus.cache.runtime.AbstractCache;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
+import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.key.KeyParts;
+import io.redtier.runtime.method.TagTemplates;
 import io.redtier.runtime.objects.ObjectCache;
 import io.smallrye.mutiny.Uni;
+import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
