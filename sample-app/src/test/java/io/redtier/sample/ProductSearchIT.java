@@ -1,6 +1,7 @@
 package io.redtier.sample;
 
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.containsStringIgnoringCase;
 import static org.hamcrest.Matchers.equalTo;
@@ -9,14 +10,13 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 
-import jakarta.inject.Inject;
-import io.redtier.runtime.Redtier;
-import io.redtier.runtime.CacheExplanation;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.redtier.runtime.CacheExplanation;
+import io.redtier.runtime.Redtier;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +74,9 @@ class ProductSearchIT {
         put("511/tags", "{\"tags\": [\"smoky\"]}").statusCode(200);
         find("search", "zanzibar").body("id", equalTo(List.of(511)));
         find("tag", "smoky").body("id", equalTo(List.of(511)));
-        assertThat(redtier.cache("searches", Object.class).explain("null|smoky|400|20").where())
+        assertThat(redtier.cache("searches", Object.class)
+                        .explain("null|smoky|400|20")
+                        .where())
                 .isEqualTo(CacheExplanation.Where.REDIS);
         put("511/tags", "{\"tags\": []}").statusCode(200);
         find("tag", "smoky").body("$", hasSize(0));

@@ -1,8 +1,5 @@
 package io.redtier.kubectl.command;
 
-import picocli.CommandLine.Option;
-import io.redtier.runtime.tag.TagNames;
-import io.redtier.kubectl.text.SafeText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.policy.EmptiedStatus;
@@ -13,6 +10,8 @@ import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.status.StatusReader;
+import io.redtier.kubectl.text.SafeText;
+import io.redtier.runtime.tag.TagNames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Empties caches. */
@@ -67,8 +67,10 @@ final class PurgeCommand extends ClusterCommand {
         if (cache != null && !caches.contains(cache)) {
             throw Names.unknown("cache '" + cache + "' in CachePolicy " + name, cache, caches);
         }
-        String what = tags != null ? checkedTags(policy) : cache == null ? "all caches of " + name : "the cache " + cache;
-        consent.require(terminal, "Purge " + what + "? " + (tags == null ? "All" : "These") + " values will be loaded again.");
+        String what =
+                tags != null ? checkedTags(policy) : cache == null ? "all caches of " + name : "the cache " + cache;
+        consent.require(
+                terminal, "Purge " + what + "? " + (tags == null ? "All" : "These") + " values will be loaded again.");
         String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         String scope = tags == null ? cache : "tag:" + String.join(",", tags);
         String request = scope == null ? time : scope + "/" + time;
@@ -85,7 +87,8 @@ final class PurgeCommand extends ClusterCommand {
     /** Returns a description of the values to purge. */
     private String checkedTags(JsonNode policy) {
         if (cache != null) {
-            throw new PluginFailure(ExitCode.USAGE, "a tag applies to all caches of a policy; omit the cache '" + cache + "'");
+            throw new PluginFailure(
+                    ExitCode.USAGE, "a tag applies to all caches of a policy; omit the cache '" + cache + "'");
         }
         if (tags.isEmpty() || tags.size() > MAX_TAGS) {
             throw new PluginFailure(ExitCode.USAGE, "--tag takes 1 to " + MAX_TAGS + " tags, not " + tags.size());
@@ -99,7 +102,8 @@ final class PurgeCommand extends ClusterCommand {
         }
         if (!enabled) {
             throw new PluginFailure(
-                    ExitCode.USAGE, "no cache of CachePolicy " + name + " enables tags; omit --tag to purge whole caches");
+                    ExitCode.USAGE,
+                    "no cache of CachePolicy " + name + " enables tags; omit --tag to purge whole caches");
         }
         return "the values of " + name + " with " + tagList();
     }

@@ -226,8 +226,11 @@ class CommandsMockTest {
         assertThat(kubectl.run("purge", "catalog", "product", "--yes").err())
                 .isEqualTo("error: there is no cache 'product' in CachePolicy catalog; did you mean 'products'?\n");
         assertThat(kubectl.run("purge", "catalog", "--tag=a b", "--yes").err()).contains("invalid --tag", "U+0020");
-        assertThat(kubectl.run("purge", "catalog", "products", "--tag=a", "--yes").err()).contains("omit the cache");
-        assertThat(kubectl.run("purge", "catalog", "--tag=a", "--yes").err()).contains("no cache of CachePolicy catalog enables tags");
+        assertThat(kubectl.run("purge", "catalog", "products", "--tag=a", "--yes")
+                        .err())
+                .contains("omit the cache");
+        assertThat(kubectl.run("purge", "catalog", "--tag=a", "--yes").err())
+                .contains("no cache of CachePolicy catalog enables tags");
         assertThat(kubectl.run("explain", "policy", "catalog").out())
                 .contains("default/catalog  CachePolicy", "for Deployment/catalog", "on RedisCluster default/shop");
     }

@@ -31,7 +31,7 @@ public final class PolicyFields {
             LimitEntry.class);
     /** Set by the operator, read only by the sidecar, or dependent on the token issuers of a RateLimitPolicy. */
     private static final Set<String> NOT_DECLARABLE =
-            Set.of("cluster", "policy", "http", "forwardHeaders", "jwt", "claims", "authenticated");
+            Set.of("cluster", "policy", "http", "forwardHeaders", "overBudget", "jwt", "claims", "authenticated");
 
     /**
      * One field.

@@ -1,8 +1,5 @@
 package io.redtier.operator.policy.publish;
 
-import java.util.SortedMap;
-import java.util.function.BiConsumer;
-import io.redtier.runtime.tag.TagNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.crds.policy.PolicyStatus;
@@ -18,6 +15,7 @@ import io.redtier.operator.policy.status.PolicyStatuses;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.tag.TagNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -98,17 +98,20 @@ public class CachePurge {
     }
 
     private Outcome invalidateTags(EmptyRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
-        Optional<String> invalid =
-                request.tags().stream().flatMap(tag -> TagNames.problem(tag).stream()).findFirst();
+        Optional<String> invalid = request.tags().stream()
+                .flatMap(tag -> TagNames.problem(tag).stream())
+                .findFirst();
         if (invalid.isPresent()) {
-            return trouble(last, "InvalidTag", "the annotation " + EmptyRequest.ANNOTATION + " is invalid: " + invalid.get());
+            return trouble(
+                    last, "InvalidTag", "the annotation " + EmptyRequest.ANNOTATION + " is invalid: " + invalid.get());
         }
         caches.values().removeIf(cache -> !cache.hasTags());
         if (caches.isEmpty()) {
             return trouble(
                     last,
                     "TagsNotEnabled",
-                    "the annotation " + EmptyRequest.ANNOTATION + " names tags, but no cache of this policy enables tags; purge whole caches instead");
+                    "the annotation " + EmptyRequest.ANNOTATION
+                            + " names tags, but no cache of this policy enables tags; purge whole caches instead");
         }
         long[] hashes = TagNames.hashes(request.tags());
         return outcome(
@@ -127,7 +130,9 @@ public class CachePurge {
     private static SortedMap<String, CacheEntry> sharingLog(Map<String, CacheEntry> caches, String name) {
         CacheEntry own = caches.get(name);
         SortedMap<String, CacheEntry> sharing = new TreeMap<>(caches);
-        sharing.values().removeIf(cache -> !cache.cluster().equals(own.cluster()) || !cache.keyPrefix().equals(own.keyPrefix()));
+        sharing.values()
+                .removeIf(cache -> !cache.cluster().equals(own.cluster())
+                        || !cache.keyPrefix().equals(own.keyPrefix()));
         return sharing;
     }
 

@@ -1,7 +1,5 @@
 package io.redtier.operator.policy.redis;
 
-import io.redtier.runtime.tag.TagCalls;
-import io.redtier.runtime.document.CacheEntry;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.acl.AclUser;
@@ -10,8 +8,10 @@ import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.limit.SubjectUsage;
+import io.redtier.runtime.tag.TagCalls;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -68,6 +68,7 @@ public class RedisDocuments {
 
     /** The library's own script. */
     private static final String START_GENERATION = resource("/redtier/lua/cache_generation.lua");
+
     private static final String TAG_LOG = resource("/redtier/lua/" + TagCalls.LOG + ".lua");
     private static final String TAG_GENERATION = resource("/redtier/lua/" + TagCalls.GENERATION + ".lua");
 

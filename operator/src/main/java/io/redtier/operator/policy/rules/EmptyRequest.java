@@ -30,7 +30,9 @@ public record EmptyRequest(String value) {
     /** {@return the tags that it is about, valid or not; none if it is about whole caches} */
     public List<String> tags() {
         int slash = value.lastIndexOf('/');
-        return value.startsWith(TAG) && slash >= 0 && TIME.matcher(value.substring(slash + 1)).matches()
+        return value.startsWith(TAG)
+                        && slash >= 0
+                        && TIME.matcher(value.substring(slash + 1)).matches()
                 ? List.of(value.substring(TAG.length(), slash).split(",", -1))
                 : List.of();
     }

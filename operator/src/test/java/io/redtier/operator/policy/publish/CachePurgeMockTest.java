@@ -82,10 +82,13 @@ class CachePurgeMockTest {
             Cache<Integer> tagged = products.taggedBy((key, value) -> List.of("item/" + key));
             tagged.putAll(Map.of("1", -1, "2", -2));
             annotate("tag:a b/1791024002");
-            assertThat(world.condition(NAMESPACE, "catalog", "CachesNotEmptied", "InvalidTag")).contains("U+0020");
+            assertThat(world.condition(NAMESPACE, "catalog", "CachesNotEmptied", "InvalidTag"))
+                    .contains("U+0020");
             annotate("tag:other,item/1/1791024002");
             assertThat(emptied("tag:other,item/1/1791024002").getCaches()).containsExactly("products");
-            world.eventually("the tagged value is loaded again", () -> assertThat(tagged.get("1", key -> 1).value()).isEqualTo(1));
+            world.eventually(
+                    "the tagged value is loaded again",
+                    () -> assertThat(tagged.get("1", key -> 1).value()).isEqualTo(1));
             assertThat(tagged.get("2", key -> 2).value()).isEqualTo(-2);
         }
     }

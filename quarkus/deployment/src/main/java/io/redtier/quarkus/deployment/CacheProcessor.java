@@ -1,5 +1,15 @@
 package io.redtier.quarkus.deployment;
 
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
+import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
+import io.redtier.quarkus.cache.InvalidatingMethod;
+import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.InvalidateTags;
+import io.redtier.runtime.method.TagTemplates;
+import io.smallrye.mutiny.Multi;
+import java.lang.reflect.Method;
+import java.util.stream.Stream;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.cache.CacheResult;
@@ -19,7 +29,7 @@ import java.util.Map;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.jandex.AnnotationTransformation;
 
-/** Offers quarkus-cache the caches of the policy document, with values of the types that its methods return. */
+/** Offers quarkus-cache the caches of the policy document, with values of the types that its methods return, and with tags. */
 class CacheProcessor {
 
     @BuildStep
@@ -55,5 +65,54 @@ class CacheProcessor {
                 .getOptionalValue("quarkus.cache.type", String.class)
                 .filter(CacheRecorder.TYPE::equals)
                 .isPresent();
+    }
+
+    @BuildStep
+    AnnotationsTransformerBuildItem markInvalidatingMethods() {
+        return new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                .whenAnyMatch(InvalidateTags.class)
+                .transform(method -> method.add(InvalidatingMethod.class)));
+    }
+
+    @BuildStep
+    AdditionalBeanBuildItem tagInterceptor() {
+        return new AdditionalBeanBuildItem(InvalidatingMethod.class, InvalidateTagsInterceptor.class);
+    }
+
+    @BuildStep
+    void validateTags(
+            CombinedIndexBuildItem application,
+            ValidationPhaseBuildItem phase,
+            BuildProducer<ValidationErrorBuildItem> errors) {
+        Stream.concat(
+                        ApplicationMethods.ofClassesWith(CacheTags.class, application.getIndex()),
+                        ApplicationMethods.ofClassesWith(InvalidateTags.class, application.getIndex()))
+                .distinct()
+                .forEach(method -> {
+                    try {
+                        checkTags(method);
+                    } catch (IllegalArgumentException e) {
+                        errors.produce(new ValidationErrorBuildItem(e));
+                    }
+                });
+    }
+
+    private static void checkTags(Method method) {
+        CacheTags stored = method.getAnnotation(CacheTags.class);
+        if (stored != null) {
+            TagTemplates.parse(stored.value(), method);
+            if (!method.isAnnotationPresent(CacheResult.class)) {
+                throw new IllegalArgumentException(
+                        "@CacheTags on " + method + " has no effect; add @CacheResult, or remove @CacheTags");
+            }
+        }
+        InvalidateTags invalidated = method.getAnnotation(InvalidateTags.class);
+        if (invalidated != null) {
+            TagTemplates.parse(invalidated.value(), method);
+            if (Multi.class.isAssignableFrom(method.getReturnType())) {
+                throw new IllegalArgumentException("@InvalidateTags on " + method
+                        + " does not support Multi; return a Uni, or call Redtier.invalidateTagsAsync");
+            }
+        }
     }
 }
