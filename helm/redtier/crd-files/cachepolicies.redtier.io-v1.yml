@@ -419,6 +419,23 @@ spec:
                       - WriteBehind
                       - WriteThrough
                       type: string
+                    tags:
+                      description: 'Lets values carry tags. Invalidating a tag drops
+                        its values in all caches of the policy. Requires version 0.3.0
+                        of the library or sidecar. Default: no tags.'
+                      properties:
+                        enabled:
+                          default: true
+                          description: 'Whether values can carry tags. Enabling or
+                            disabling tags makes the cache load its values again.
+                            Default: true.'
+                          type: boolean
+                        forwardHeaders:
+                          description: 'Whether the sidecar passes the response headers
+                            Cache-Tag and Surrogate-Key on to its clients, for example
+                            to a CDN. Requires http. Default: false.'
+                          type: boolean
+                      type: object
                     ttl:
                       default: 1h
                       description: 'Time to live (TTL) of a cached value. Default:
@@ -548,6 +565,11 @@ spec:
                     message: 'http caches whole responses, which cannot be stored
                       as a Hash; set storage: {format: Json}'
                     rule: '!has(self.http) || self.storage.format == ''Json'''
+                  - fieldPath: .tags.forwardHeaders
+                    message: tags.forwardHeaders applies only to a cache of HTTP responses;
+                      remove it, or set http
+                    rule: has(self.http) || !has(self.tags) || !has(self.tags.forwardHeaders)
+                      || !self.tags.forwardHeaders
                 description: 'Caches by name. The name is part of the Redis key: <keyPrefix><cache>:{<key>}.
                   Default: none.'
                 maxProperties: 64

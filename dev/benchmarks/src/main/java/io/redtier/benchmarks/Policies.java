@@ -122,7 +122,13 @@ public final class Policies {
                         Map.of(
                                 CLUSTER,
                                 new ClusterEntry(ClusterEntry.Mode.Standalone, List.of(address), null, tls, "")),
-                        Map.of("products", cache(null), "near", cache(NEAR), "tagged", cache(null).withTags(new CacheEntry.Tags(true, false))),
+                        Map.of(
+                                "products",
+                                cache(null),
+                                "near",
+                                cache(NEAR),
+                                "tagged",
+                                cache(null).withTags(new CacheEntry.Tags(true, false))),
                         Map.of(
                                 "payment",
                                 new LockEntry(

@@ -1,7 +1,5 @@
 package io.redtier.benchmarks.caches;
 
-import java.util.List;
-import java.util.stream.IntStream;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import glide.api.GlideClient;
 import io.redtier.benchmarks.Contest;
@@ -18,9 +16,11 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Redtier;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import redis.clients.jedis.RedisClient;
 
 /** Cache hits against a bare GET with the same decoding and against Caffeine, and bulk calls against calls one by one. */
@@ -116,7 +116,9 @@ public final class CacheContests {
         redis.empty();
         try (Redtier redtier = Policies.redtier(redis, threads, Map.of())) {
             Map<String, Product> products = new LinkedHashMap<>();
-            IntStream.range(0, CacheHits.ENTRIES).mapToObj(Product::of).forEach(product -> products.put(product.id(), product));
+            IntStream.range(0, CacheHits.ENTRIES)
+                    .mapToObj(Product::of)
+                    .forEach(product -> products.put(product.id(), product));
             String[] ids = products.keySet().toArray(String[]::new);
             Cache<Product> plain = redtier.cache("products", Product.class);
             Cache<Product> tagged = redtier.cache("tagged", Product.class)

@@ -1,17 +1,9 @@
 package io.redtier.quarkus.deployment;
 
-import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
-import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
-import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
-import io.redtier.quarkus.cache.InvalidatingMethod;
-import io.redtier.runtime.CacheTags;
-import io.redtier.runtime.InvalidateTags;
-import io.redtier.runtime.method.TagTemplates;
-import io.smallrye.mutiny.Multi;
-import java.lang.reflect.Method;
-import java.util.stream.Stream;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.cache.deployment.CacheManagerInfoBuildItem;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -22,10 +14,18 @@ import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.redtier.quarkus.cache.CacheRecorder;
 import io.redtier.quarkus.cache.CachedMethod;
 import io.redtier.quarkus.cache.CachedMethodInterceptor;
+import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
+import io.redtier.quarkus.cache.InvalidatingMethod;
+import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.InvalidateTags;
+import io.redtier.runtime.method.TagTemplates;
+import io.smallrye.mutiny.Multi;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.jandex.AnnotationTransformation;
 
