@@ -4,7 +4,10 @@ import static io.redtier.runtime.testing.TaggedCaches.TAGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OldScripts;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.RedisServers;
@@ -120,6 +123,24 @@ class CacheTagGuaranteesIT {
             try (Redtier started = TaggedCaches.instance(primary, TAGS)) {
                 assertThat(read(started, "a")).isEqualTo("new");
             }
+        }
+    }
+
+    @Test
+    void aReplicaServesNoInvalidatedValue() {
+        RedisServers.Server primary = REDIS.servers().primary();
+        REDIS.servers().replicaOf(primary);
+        MeterRegistry meters = new SimpleMeterRegistry();
+        try (Redtier one = Instances.patient()
+                .meterRegistry(meters)
+                .document(TaggedCaches.document(List.of(primary.address()), TAGS + ", \"readFrom\": \"PreferReplica\""))
+                .build()) {
+            Instances.awaitConnected(one);
+            products(one).put("a", "old");
+            await().atMost(60, TimeUnit.SECONDS)
+                    .until(() -> read(one, "a").equals("old") && Instances.readsOf(meters, "replica") > 0);
+            products(one).invalidateTags("a");
+            assertThat(read(one, "a")).isEqualTo("new");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.redtier.runtime.tag;
 
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection;
@@ -119,10 +121,17 @@ public final class TagLog {
                     if (failure == null) {
                         own.complete(null);
                     } else {
-                        own.completeExceptionally(failure);
+                        own.completeExceptionally(unavailable(AsyncOperations.cause(failure)));
                     }
                 });
         return own;
+    }
+
+    /** Reads then follow {@code onRedisFailure}, also while this instance is being closed. */
+    private RedisUnavailableException unavailable(Throwable cause) {
+        return cause instanceof RedisUnavailableException unavailable
+                ? unavailable
+                : new RedisUnavailableException("of key prefix " + keyPrefix, cause.toString(), cause);
     }
 
     /** Adds a page of the log, and returns whether it was the last. */

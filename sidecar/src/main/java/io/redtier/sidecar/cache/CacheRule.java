@@ -50,6 +50,10 @@ public record CacheRule(
 
     /** Returns whether clients get responses without their tag headers. */
     boolean hidesTags() {
+        return hidesTags(policy);
+    }
+
+    static boolean hidesTags(CacheEntry policy) {
         return policy.hasTags() && !policy.tags().forwardHeaders();
     }
 

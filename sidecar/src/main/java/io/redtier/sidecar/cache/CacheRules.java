@@ -5,6 +5,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.limit.PathPattern;
+import io.redtier.sidecar.http.Requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ public final class CacheRules {
     private volatile List<CacheRule> rules = List.of();
     private TagInvalidation connectedInvalidation;
     private volatile TagInvalidation tagInvalidation;
+    private volatile boolean hidesTagsElsewhere;
 
     /** Takes the rules of another document, unless it is older. */
     public synchronized void update(PolicyDocument newer) {
@@ -47,6 +49,10 @@ public final class CacheRules {
         }
         boolean hasTags =
                 document != null && document.caches().values().stream().anyMatch(CacheEntry::hasTags);
+        // A suspended cache has no paths, but the app still sends its tags.
+        hidesTagsElsewhere = hasTags
+                && document.caches().values().stream()
+                        .anyMatch(cache -> (cache.http() != null || cache.suspended()) && CacheRule.hidesTags(cache));
         tagInvalidation = hasTags ? connectedInvalidation : null;
         rules = List.copyOf(found);
     }
@@ -57,9 +63,9 @@ public final class CacheRules {
     }
 
     /** Returns whether clients get no tag headers for a path. For a path that is not cached, any cache can hide them. */
-    boolean hidesTags(String path) {
-        CacheRule cacheRule = of(path);
-        return cacheRule == null ? rules.stream().anyMatch(CacheRule::hidesTags) : cacheRule.hidesTags();
+    boolean hidesTags(String rawPath) {
+        CacheRule cacheRule = isEmpty() ? null : of(Requests.path(rawPath));
+        return cacheRule == null ? hidesTagsElsewhere : cacheRule.hidesTags();
     }
 
     boolean isEmpty() {

@@ -62,8 +62,7 @@ public final class ResponseCache {
             return cache;
         }
         TagHeaders.removeAll(request.headers());
-        boolean hidesTags = !cacheRules.isEmpty() && cacheRules.hidesTags(Requests.path(request.path()));
-        return new TagInterceptor(cache, invalidation, hidesTags);
+        return new TagInterceptor(cache, invalidation, cacheRules.hidesTags(request.path()));
     }
 
     /**
