@@ -3,15 +3,18 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
+import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisClusters;
 import io.redtier.runtime.testing.RedisServers;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -195,6 +198,41 @@ class ClusterModeLimitsIT extends OnRedisCluster {
                         .as("what is left to user " + i)
                         .isEqualTo(i < 6 ? 39 : 40);
             }
+        }
+    }
+
+    @Test
+    void ticketsCoverLimitsInSeveralSlots() {
+        Map<String, LimitEntry> limits = Map.of(
+                "a-user", limit("a-user", Algorithm.FixedWindow, RATE),
+                "b-address", byAddress("b-address", RATE));
+        GatewayEntry gateway = new GatewayEntry(
+                Map.of(limits.get("a-user").policy(), new GatewayEntry.Policy(List.of(), true)), List.of());
+        try (Redtier app = redtier(limits);
+                Redtier service = Instances.patient()
+                        .document(Documents.document(Documents.cluster(nodes.endpoints()), limits)
+                                .withGateway(gateway))
+                        .build()) {
+            Instances.awaitConnected(service);
+            List<Decision> decisions = service.limiter().checkAll(Collections.nCopies(12, request("ann", "192.0.2.1")));
+            List<RequestAttributes> forwarded = service.limiter().issueTickets(decisions).stream()
+                    .map(ticket -> RequestAttributes.builder()
+                            .method("GET")
+                            .path("/api/v1/products")
+                            .header("X-User-Id", "ann")
+                            .header(RateLimiter.TICKET_HEADER, ticket)
+                            .build())
+                    .toList();
+
+            assertThat(app.asyncLimiter()
+                            .check(forwarded.get(0))
+                            .toCompletableFuture()
+                            .join()
+                            .limits())
+                    .isEmpty();
+            assertThat(app.limiter().checkAll(forwarded))
+                    .extracting(decision -> decision.limits().size())
+                    .containsExactly(2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         }
     }
 
