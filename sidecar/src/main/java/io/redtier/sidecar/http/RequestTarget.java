@@ -23,6 +23,12 @@ public final class RequestTarget {
         return query < 0 ? target : target.substring(0, query);
     }
 
+    /** Returns the query as the client sent it, or an empty string. */
+    public String rawQuery() {
+        int query = target.indexOf('?');
+        return query < 0 ? "" : target.substring(query + 1);
+    }
+
     /**
      * Returns the path in the form that limits match.
      *
@@ -34,7 +40,7 @@ public final class RequestTarget {
     }
 
     /** Returns the values of a query parameter. A query that cannot be decoded has no parameters. */
-    public List<String> parameter(String name) {
+    private List<String> parameter(String name) {
         if (parameters == null) {
             try {
                 parameters = new QueryStringDecoder(target).parameters();

@@ -35,7 +35,7 @@ final class RouteRule {
     private record Condition(String name, boolean exact, Predicate<String> test) {
         static Condition of(ValueMatch match) {
             boolean exact = match.type() != MatchType.Regex;
-            return new Condition(match.name(), exact, exact ? match.value()::equals : regex(match.value()));
+            return new Condition(match.name(), exact, exact ? match.value()::equals : regex(match.value(), 0));
         }
 
         Result match(List<String> values) {
@@ -60,16 +60,17 @@ final class RouteRule {
         this.type = match.pathType();
         boolean trailingSlash = type == MatchType.Prefix && match.path().endsWith("/");
         this.path = trailingSlash ? match.path().substring(0, match.path().length() - 1) : match.path();
-        this.pathRegex = type == MatchType.Regex ? regex(match.path()) : null;
+        // ingress-nginx matches regular expressions without regard to case.
+        this.pathRegex = type == MatchType.Regex ? regex(match.path(), Pattern.CASE_INSENSITIVE) : null;
         this.method = match.method();
         this.headers = match.headers().stream().map(Condition::of).toList();
         this.query = match.query().stream().map(Condition::of).toList();
     }
 
     /** An expression in another syntax than RE2 matches everything, so that its route's limits still apply. */
-    private static Predicate<String> regex(String expression) {
+    private static Predicate<String> regex(String expression, int flags) {
         try {
-            Pattern pattern = Pattern.compile(expression);
+            Pattern pattern = Pattern.compile(expression, flags);
             return text -> pattern.matcher(text).find();
         } catch (PatternSyntaxException e) {
             return text -> true;
@@ -92,7 +93,19 @@ final class RouteRule {
         Result result = hasRegexPath() ? Result.MAYBE : Result.YES;
         return headers.isEmpty() && query.isEmpty()
                 ? result
-                : result.and(matchAll(headers, request::header)).and(matchAll(query, request::parameter));
+                : result.and(matchAll(headers, request::header)).and(matchQuery(request));
+    }
+
+    /** Envoy compares the query as it was sent, and other gateways decode it. Each treats a malformed query differently. */
+    private Result matchQuery(RoutedRequest request) {
+        if (query.isEmpty()) {
+            return Result.YES;
+        }
+        if (!request.hasDecodableQuery()) {
+            return Result.MAYBE;
+        }
+        Result decoded = matchAll(query, request::decodedParameter);
+        return decoded == matchAll(query, request::rawParameter) ? decoded : Result.MAYBE;
     }
 
     private static Result matchAll(List<Condition> conditions, Function<String, List<String>> values) {

@@ -141,10 +141,26 @@ class RouteTableTest {
     }
 
     @Test
+    void aQueryThatGatewaysReadDifferentlyGetsThePoliciesOfBothRoutes() {
+        List<ValueMatch> canary = List.of(new ValueMatch("canary", MatchType.Exact, "yes"));
+        RouteTable table =
+                table(API, route(HOST, new Match(MatchType.Prefix, "/api", null, List.of(), canary), "query"));
+
+        for (String query : List.of(
+                "canary=yes&x=%zz",
+                "%63anary=yes&x=%zz", "canary=%79es", "x=1;canary=yes", "x=1&".repeat(2000) + "canary=yes")) {
+            assertThat(get(table, "/api?" + query)).as(query).containsExactlyInAnyOrder("api", "query");
+        }
+        assertThat(get(table, "/api?q=a%20b;c&canary=yes")).containsExactly("query");
+        assertThat(get(table, "/api?canary=n%6F")).containsExactly("api");
+    }
+
+    @Test
     void regularExpressionsNeitherHideNorAreHidden() {
         RouteTable table = table(API, route(HOST, Match.ofPath(MatchType.Regex, "^/api/[0-9]+$"), "regex"));
 
         assertThat(get(table, "/api/12")).containsExactlyInAnyOrder("api", "regex");
+        assertThat(get(table, "/API/12")).containsExactlyInAnyOrder("api", "regex");
         assertThat(get(table, "/api/x")).containsExactly("api");
     }
 
