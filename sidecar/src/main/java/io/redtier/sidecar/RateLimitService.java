@@ -7,6 +7,7 @@ import io.redtier.runtime.Health;
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.check.ActiveRoutes;
 import io.redtier.sidecar.check.CallStatistics;
+import io.redtier.sidecar.check.CheckBudget;
 import io.redtier.sidecar.check.Checker;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.proxy.InFlightRequests;
@@ -29,6 +30,7 @@ public final class RateLimitService implements AutoCloseable {
     private static final Duration WAIT_FOR_REDIS = Duration.ofSeconds(10);
 
     private final ServiceConfig config;
+    private final LoadLimits limits;
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final InFlightRequests inFlight = new InFlightRequests(meters);
     private final CallStatistics statistics = new CallStatistics(meters);
@@ -47,6 +49,11 @@ public final class RateLimitService implements AutoCloseable {
     }
 
     RateLimitService(ServiceConfig config, Redtier.Builder policies) {
+        this(config, policies, LoadLimits.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory()));
+    }
+
+    RateLimitService(ServiceConfig config, Redtier.Builder policies, LoadLimits limits) {
+        this.limits = limits;
         this.config = config;
         this.redtier = policies.meterRegistry(meters)
                 .maxConnections(WORKERS + 1)
@@ -62,15 +69,16 @@ public final class RateLimitService implements AutoCloseable {
     public void start() {
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("redtier-limits", WORKERS);
         LoadShedding shedding = new LoadShedding(
-                LoadLimits.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory()),
+                limits,
                 inFlight::count,
                 meters,
                 "the rate limit service sheds load because it reached its limit of {} {}; increase spec.gateway.replicas");
+        CheckBudget budget = new CheckBudget(limits.requests(), shedding::recordShedRequest);
         EventLoops.await(vertx.deployVerticle(
                 () -> {
                     verticle = new CheckVerticle(
                             config,
-                            () -> new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics),
+                            () -> new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics, budget),
                             statistics,
                             inFlight,
                             shedding);

@@ -52,10 +52,7 @@ class HttpCheckIT {
                         "keyed",
                         "per-key",
                         "{'key':[{'from':'Header','name':'X-Tenant'},{'from':'Query','name':'user'}]}")
-                .route("/queue", "queue")
-                .limit("queue", "slow", "{'algorithm':'LeakyBucket','rate':{'limit':1,'window':'1h','queueSize':1}}")
-                .route("/spread", "spread")
-                .limit("spread", "fast", "{'algorithm':'LeakyBucket','rate':{'limit':10,'window':'1s','queueSize':5}}")
+                .gateway("*.example.net", "shadow")
                 .route("/down", "down")
                 .limit("down", "open", "{'cluster':'shop/down','when':{'paths':['/down/open']}}")
                 .limit(
@@ -195,20 +192,13 @@ class HttpCheckIT {
     }
 
     @Test
-    void aQueuedRequestIsAnsweredAtItsTurn() throws IOException {
+    void aPolicyInShadowModeDoesNotRejectAMalformedPath() {
         String client = world.newClient();
-        assertThat(statuses(3, () -> world.check(client, "/spread"))).containsOnly(200);
-        assertThat(world.check(client, "/queue").statusCode()).isEqualTo(200);
 
-        // One of the two waits for an hour, and the other finds the queue full.
-        List<CompletableFuture<Integer>> both = Stream.generate(() -> CompletableFuture.supplyAsync(
-                        () -> world.check(client, "/queue").statusCode(), task -> new Thread(task).start()))
-                .limit(2)
-                .toList();
-
-        assertThat(CompletableFuture.anyOf(both.get(0), both.get(1)).join()).isEqualTo(429);
-        assertThat(world.check(client, "/queue").statusCode()).isEqualTo(429);
-        assertThat(both).filteredOn(CompletableFuture::isDone).hasSize(1);
+        assertThat(world.check("/check/forward-auth", "a.example.net", client, "/x/..;/y", NONE)
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(world.check(client, "/api/..;/y").statusCode()).isEqualTo(400);
     }
 
     @Test

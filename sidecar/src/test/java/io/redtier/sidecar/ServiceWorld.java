@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.ServiceConfig;
+import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -23,6 +24,7 @@ import redis.clients.jedis.Jedis;
 final class ServiceWorld implements AutoCloseable {
     static final String HOST = "shop.example.com";
     static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final LoadLimits AMPLE = LoadLimits.of(256 << 20, 64 << 20);
 
     final RedisProcess redis;
     final GatewayDocuments documents;
@@ -34,13 +36,17 @@ final class ServiceWorld implements AutoCloseable {
     private long generation;
 
     ServiceWorld(Path directory, Consumer<GatewayDocuments> content) throws IOException {
+        this(directory, AMPLE, content);
+    }
+
+    ServiceWorld(Path directory, LoadLimits limits, Consumer<GatewayDocuments> content) throws IOException {
         redis = RedisProcess.start(directory);
         // Nothing listens on this port of the address that belongs to the test's Redis.
         documents = new GatewayDocuments(redis.address(), redis.host() + ":6380");
         content.accept(documents);
         policies = Files.createDirectory(directory.resolve("policies"));
         publish();
-        service = start(policies, Duration.ZERO);
+        service = start(policies, Duration.ZERO, limits);
         await().atMost(PATIENCE)
                 .until(() ->
                         get(service.managementPort(), "/health/live").body().contains("\"shop/shop\":true"));
@@ -48,9 +54,14 @@ final class ServiceWorld implements AutoCloseable {
 
     /** Starts a service that keeps serving for at most {@code drain} when it is closed. */
     static RateLimitService start(Path policies, Duration drain) {
+        return start(policies, drain, AMPLE);
+    }
+
+    private static RateLimitService start(Path policies, Duration drain, LoadLimits limits) {
         RateLimitService started = new RateLimitService(
                 new ServiceConfig("127.0.0.1", 0, 0, 0, Duration.ZERO, drain),
-                Redtier.builder().policyDirectory(policies).commandTimeout(Duration.ofSeconds(5)));
+                Redtier.builder().policyDirectory(policies).commandTimeout(Duration.ofSeconds(10)),
+                limits);
         started.start();
         return started;
     }

@@ -108,7 +108,10 @@ public final class ScriptedRateLimiter implements RateLimiter {
         if (active.limits().isEmpty()) {
             return false;
         }
-        if (!request.isPreflight() && prepared.countWhatever(active)) {
+        // In the rate limit service, a request selects only the limits of its route.
+        if (!request.isPreflight()
+                && prepared.countWhatever(active)
+                && active.document().gateway() == null) {
             return true;
         }
         RequestPath path = RequestPath.of(request);

@@ -15,7 +15,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -31,9 +33,11 @@ public final class Checker {
     private final RateLimiter limiter;
     private final Supplier<ActiveRoutes> routes;
     private final CallStatistics statistics;
+    private final CheckBudget budget;
     private final RequestBatcher<PendingCheck, Outcome> batcher;
 
-    private record PendingCheck(RequestAttributes attributes, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
+    private record PendingCheck(
+            RequestAttributes attributes, int units, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
 
     private record Outcome(Verdict verdict, long delayMillis) {}
 
@@ -42,11 +46,13 @@ public final class Checker {
             WorkerExecutor workers,
             RateLimiter limiter,
             Supplier<ActiveRoutes> routes,
-            CallStatistics statistics) {
+            CallStatistics statistics,
+            CheckBudget budget) {
         this.vertx = vertx;
         this.limiter = limiter;
         this.routes = routes;
         this.statistics = statistics;
+        this.budget = budget;
         this.batcher = new RequestBatcher<>(vertx, workers, this::decide, this::complete);
     }
 
@@ -73,14 +79,21 @@ public final class Checker {
                     .onlyLimits(limit -> policies.contains(limit.policy())
                             && active.gateway().appliesAtGateway(limit));
         } catch (IllegalArgumentException e) {
-            return Future.succeededFuture(rejectMalformed(e.getMessage()));
+            return Future.succeededFuture(
+                    Collections.disjoint(policies, active.enforcing())
+                            ? allowUncounted()
+                            : rejectMalformed(e.getMessage()));
         }
         if (!limiter.isLimited(attributes)) {
-            statistics.count(Result.ALLOWED);
-            return Future.succeededFuture(Verdict.UNLIMITED);
+            return Future.succeededFuture(allowUncounted());
+        }
+        int units = CheckBudget.units(request);
+        if (!budget.tryAcquire(units)) {
+            boolean enforced = limiter.isLimited(attributes.onlyLimits(ActiveRoutes::isEnforced));
+            return Future.succeededFuture(enforced ? rejectOverloaded() : allowUncounted());
         }
         Promise<Verdict> verdict = Promise.promise();
-        batcher.send(new PendingCheck(attributes, abandoned, verdict));
+        batcher.send(new PendingCheck(attributes, units, abandoned, verdict));
         return verdict.future();
     }
 
@@ -97,6 +110,24 @@ public final class Checker {
     Verdict rejectMalformed(String reason) {
         statistics.count(Result.REJECTED);
         return Verdict.rejected(new Problem("bad-request", "Bad request", 400, "the request is malformed: " + reason));
+    }
+
+    private Verdict allowUncounted() {
+        statistics.count(Result.ALLOWED);
+        return Verdict.UNLIMITED;
+    }
+
+    /** A 503 would let a flood pass a gateway that fails open. */
+    private Verdict rejectOverloaded() {
+        statistics.count(Result.REJECTED);
+        return new Verdict(
+                new Problem(
+                        "overloaded",
+                        "Too many requests",
+                        429,
+                        "too many requests are waiting for the rate limit service; try again in 1 s"),
+                Map.of("Retry-After", "1"),
+                Verdict.NO_TICKET);
     }
 
     private static RequestAttributes attributes(CheckedRequest request, GatewayClient client) {
@@ -128,18 +159,30 @@ public final class Checker {
 
     private void complete(PendingCheck check, Outcome outcome) {
         if (outcome == null) {
+            budget.release(check.units);
             statistics.count(Result.FAILED);
             check.verdict.fail("the rate limit service failed internally; see its log");
-            return;
+        } else if (outcome.delayMillis == 0 || !outcome.verdict.isAllowed()) {
+            statistics.count(outcome.verdict.isAllowed() ? Result.ALLOWED : Result.REJECTED);
+            finish(check, outcome.verdict);
+        } else if (budget.tryEnqueue(check.units)) {
+            statistics.count(Result.ALLOWED);
+            completeAfter(outcome.delayMillis, check, outcome.verdict);
+        } else {
+            finish(check, rejectOverloaded());
         }
-        statistics.count(outcome.verdict.isAllowed() ? Result.ALLOWED : Result.REJECTED);
-        completeAfter(outcome.delayMillis, check, outcome.verdict);
+    }
+
+    private void finish(PendingCheck check, Verdict verdict) {
+        budget.release(check.units);
+        check.verdict.complete(verdict);
     }
 
     /** Waits in steps, so that a check which the gateway has abandoned does not hold memory until its turn. */
     private void completeAfter(long millis, PendingCheck check, Verdict verdict) {
         if (millis == 0 || check.abandoned.getAsBoolean()) {
-            check.verdict.complete(verdict);
+            budget.dequeue(check.units);
+            finish(check, verdict);
         } else {
             long step = Math.min(millis, LONGEST_STEP_MILLIS);
             vertx.setTimer(step, timer -> completeAfter(millis - step, check, verdict));

@@ -84,12 +84,17 @@ public final class LoadShedding {
                 next.handle(request);
                 return;
             }
-            record(shedRequests, limits.requests(), "requests in flight");
+            recordShedRequest();
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
             new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")
                     // A gateway would take the status 200 of a gRPC response for a successful check.
                     .answerAsJson(request);
         };
+    }
+
+    /** Counts and logs a request for which there was no memory. */
+    public void recordShedRequest() {
+        record(shedRequests, limits.requests(), "requests in flight");
     }
 
     /** Watches a connection to a client or to the app. If too many stall, the one that has stalled longest is closed. */
