@@ -10,6 +10,7 @@ import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.KeyServer;
 import io.redtier.runtime.testing.OneRedis;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -112,13 +113,19 @@ class SpringWebFluxIT {
             assertThat(first.headers().firstValue("RateLimit")).isPresent();
             assertThat(get(shop, "/limited;v=1/b").body()).isEqualTo("b");
             assertRefused(get(shop, "/limited/c"), "per-client");
-            HttpResponse<String> grpc = get(shop, "/limited/c", "application/grpc");
+            HttpResponse<String> grpc = get(shop, "/limited/c", "Content-Type", "application/grpc");
             assertThat(grpc.statusCode()).isEqualTo(200);
             assertThat(grpc.headers().firstValue("grpc-status")).hasValue("8");
 
             assertThat(get(shop, "/exports/ann").body()).isEqualTo("report of ann");
             assertRefused(get(shop, "/exports/ann"), "exports");
             assertThat(get(shop, "/exports/bob").statusCode()).isEqualTo(200);
+
+            String token = "Bearer " + SpringWebIT.KEY.sign(KeyServer.payload("'sub': 'ann'"));
+            assertThat(get(shop, "/exports/members-a").statusCode()).isEqualTo(401);
+            assertThat(get(shop, "/exports/members-a", "Authorization", token).statusCode())
+                    .isEqualTo(200);
+            assertRefused(get(shop, "/exports/members-b", "Authorization", token), "per-user");
 
             Chat.verify(shop);
         }
@@ -161,16 +168,16 @@ class SpringWebFluxIT {
     }
 
     private static HttpResponse<String> get(ConfigurableApplicationContext shop, String path) throws Exception {
-        return get(shop, path, "text/plain");
+        return get(shop, path, "Content-Type", "text/plain");
     }
 
-    private static HttpResponse<String> get(ConfigurableApplicationContext shop, String path, String contentType)
-            throws Exception {
+    private static HttpResponse<String> get(
+            ConfigurableApplicationContext shop, String path, String header, String value) throws Exception {
         String port = shop.getEnvironment().getProperty("local.server.port");
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                                .header("Content-Type", contentType)
+                                .header(header, value)
                                 // Anybody can write it.
                                 .header("X-Forwarded-For", "203.0.113." + path.length())
                                 .build(),

@@ -9,7 +9,10 @@ import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.KeyServer;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.SigningKey;
+import io.redtier.runtime.testing.TokenPolicies;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -44,6 +47,8 @@ import redis.clients.jedis.Jedis;
 /** Limits and locks of an application on Spring MVC, with real HTTP and a real Redis. */
 class SpringWebIT {
 
+    static final SigningKey KEY = SigningKey.generate("one", "ES256");
+
     static final String POLICIES = """
             {"schemaVersion": 1, "generation": 1,
              "workload": {"namespace": "shop", "kind": "Deployment", "name": "catalog"},
@@ -57,9 +62,14 @@ class SpringWebIT {
                 "key": [{"from": "Constant", "name": "all"}], "when": {"paths": ["/chat/**", "/shop/chat/**"]}},
               "per-client": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:client:", "algorithm": "FixedWindow",
                 "rate": {"limit": 2, "window": "1h"}, "key": [{"from": "ClientIp"}], "when": {"paths": ["/limited/**", "/shop/limited/**"]}},
+              "per-user": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:user:", "algorithm": "FixedWindow",
+                "rate": {"limit": 1, "window": "1h"}, "key": [{"from": "Claim", "name": "sub"}], "when": {"paths": ["/exports/members-*", "/shop/exports/members-*"]},
+                "jwt": {"onInvalidToken": "Reject", "issuers": [ISSUER]}},
               "exports": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:exports:", "algorithm": "FixedWindow",
                 "rate": {"limit": 1, "window": "1h"}, "key": [{"from": "Principal"}], "when": {"paths": ["/none"]}}}}
-            """;
+            """.replace(
+            "ISSUER",
+            TokenPolicies.issuer(KeyServer.ISSUER, TokenPolicies.jwks(KEY)).replace('\'', '"'));
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -243,6 +253,19 @@ class SpringWebIT {
         assertThat(over.statusCode()).isEqualTo(200);
         assertThat(over.headers().firstValue("grpc-status")).hasValue("8");
         assertThat(over.body()).isEmpty();
+    }
+
+    @Test
+    void requestsAreCountedByAVerifiedClaim() throws Exception {
+        String[] token = {"Authorization", "Bearer " + KEY.sign(KeyServer.payload("'sub': 'ann'"))};
+
+        HttpResponse<String> anonymous = get("/shop/exports/members-a", "203.0.113.1");
+        assertThat(anonymous.statusCode()).isEqualTo(401);
+        assertThat(anonymous.headers().firstValue("WWW-Authenticate")).hasValue("Bearer");
+        assertThat(get("/shop/exports/members-a", "203.0.113.1", token).statusCode())
+                .isEqualTo(200);
+        assertThat(get("/shop/exports/members-b", "203.0.113.2", token).body())
+                .contains("\"limit\":\"per-user\"", "\"status\":429");
     }
 
     @Test

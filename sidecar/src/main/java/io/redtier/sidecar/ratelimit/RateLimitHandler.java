@@ -179,6 +179,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         if (!found.limit().isEmpty()) {
             problem.with("limit", found.limit());
         }
-        corsHeaders.answer(request, problem, mayComeBack);
+        // A script must be able to read a 401, so that it can renew its token.
+        corsHeaders.answer(request, problem, mayComeBack || found.status() == 401);
     }
 }
