@@ -6,17 +6,23 @@ import static io.redtier.sidecar.ServiceWorld.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -261,6 +267,37 @@ class HttpCheckIT {
         world.publish();
 
         await().atMost(PATIENCE).until(() -> world.check(client, "/new").statusCode() == 429);
+    }
+
+    /** The operator publishes this document while all policies of a running service are rejected. */
+    @Test
+    void isReadyAndAllowsEverythingWithAnEmptyDocument(@TempDir Path directory) throws IOException {
+        byte[] empty = PolicyDocuments.write(PolicyDocument.of(
+                        new Workload("shop", "RateLimitService", "gateway"), Map.of(), Map.of(), Map.of(), Map.of())
+                .withGateway(new GatewayEntry(Map.of(), List.of()))
+                .withGeneration(2));
+        Path file = Files.write(
+                directory.resolve("policies.json"),
+                new GatewayDocuments(world.redis.address(), "")
+                        .gateway("127.0.0.1", "p")
+                        .limit("p", "l", "{'rate':{'limit':0,'window':'1h'}}")
+                        .ofService(1));
+        Function<RateLimitService, Integer> check =
+                service -> world.get(service.httpPort(), "/check/ext-authz/", "X-Forwarded-For", "198.51.100.1")
+                        .statusCode();
+        Function<RateLimitService, Integer> readiness =
+                service -> world.get(service.managementPort(), "/health/ready").statusCode();
+
+        try (RateLimitService running = ServiceWorld.start(directory, Duration.ZERO)) {
+            await().atMost(PATIENCE).until(() -> check.apply(running) == 429);
+            Files.move(Files.write(directory.resolve("next"), empty), file, StandardCopyOption.ATOMIC_MOVE);
+            await().atMost(PATIENCE).until(() -> check.apply(running) == 200);
+            assertThat(readiness.apply(running)).isEqualTo(200);
+        }
+        try (RateLimitService restarted = ServiceWorld.start(directory, Duration.ZERO)) {
+            await().atMost(PATIENCE).until(() -> readiness.apply(restarted) == 200);
+            assertThat(check.apply(restarted)).isEqualTo(200);
+        }
     }
 
     @Test

@@ -185,6 +185,7 @@ class RateLimitServiceMockTest {
         shop.httpRouteCrd().delete();
         awaitMessage(shop, "is not installed");
         shop.document(published -> assertThat(names(published)).isEmpty());
+        assertThat(shop.condition("edge", "Enforced", "NotAccepted")).contains("not in effect for any route");
         assertThat(shop.object(Deployment.class).get())
                 .as("a gateway that still calls the service gets an answer")
                 .isNotNull();
@@ -217,6 +218,11 @@ class RateLimitServiceMockTest {
                         .getData()
                         .get("policies.json"))
                 .doesNotContain("per-ip", "edge-host");
+
+        world.restartOperator(() -> shop.object(Service.class).delete());
+        world.eventually(
+                "a restarted operator keeps the service",
+                () -> assertThat(shop.object(Service.class).get()).isNotNull());
         assertThat(shop.object(Deployment.class).get()).isNotNull();
         assertThat(callers(shop)).containsExactly("edge");
 
@@ -224,6 +230,29 @@ class RateLimitServiceMockTest {
         world.eventually(
                 "the service is gone",
                 () -> assertThat(shop.object(Deployment.class).get()).isNull());
+    }
+
+    @Test
+    void warnsOfLimitsThatNeedTheResponseUnlessAWorkloadAppliesThem() {
+        RouteObjects shop = namespace("edge-response");
+        shop.ingress("a", "a.example");
+        String policy = """
+                apiVersion: redtier.io/v1alpha1
+                kind: RateLimitPolicy
+                metadata: {namespace: edge-response, name: edge}
+                spec:
+                  clusterRef: {name: redis}
+                  targetRefs: [%s]
+                  gateway: {pods: [{namespace: traefik}]}
+                  limits:
+                    slots: {algorithm: Concurrency, rate: {limit: 10}, key: [{from: ClientIp}]}
+                """;
+        shop.apply(policy.formatted(ingressRef("a")));
+        assertThat(shop.condition("edge", "Accepted", "Accepted")).contains("spec.limits.slots has no effect");
+
+        shop.apply(policy.formatted(ingressRef("a") + ", {kind: Deployment, name: catalog}"));
+        world.eventually("the warning is gone", () -> assertThat(shop.condition("edge", "Accepted", "Accepted"))
+                .doesNotContain("has no effect"));
     }
 
     @Test

@@ -84,6 +84,8 @@ public final class ExtAuthzWiring {
         }
         String provider = "redtier-" + policy.namespace();
         List<String> warnings = new ArrayList<>(policy.failureWarnings());
+        warnings.add("by default, Istio allows one CUSTOM provider per gateway; if another AuthorizationPolicy of the"
+                + " gateway names a provider other than " + provider + ", Istio denies the requests of both policies");
         // A pattern can have only one *, and a client must not evade the check by adding a port to a wildcard host.
         boolean allHosts = policy.hosts().isEmpty() || policy.hosts().stream().anyMatch(host -> host.startsWith("*"));
         if (allHosts) {

@@ -99,6 +99,7 @@ public final class NginxWiring {
         }
         String text = policy.heading()
                 + policy.failure().comment()
+                + loadBalancers(policy)
                 + """
                 # Add these annotations to the Ingresses %s, for example with kubectl patch ingress NAME --patch-file FILE.
                 # The controller needs allow-snippet-annotations: "true" and annotations-risk-level: Critical.
@@ -119,6 +120,16 @@ public final class NginxWiring {
                                 ("error_page 403 = @redtier_rejected;\n" + captures(Stream.of())).indent(6),
                                 locations(policy).indent(6));
         return new Wiring(text.replaceAll("(?m) +$", ""), policy.failureWarnings());
+    }
+
+    /** By default, the controller replaces X-Forwarded-For with the address that connected to it. */
+    private static String loadBalancers(GatewayPolicy policy) {
+        List<String> proxies = policy.requests().trustedProxies();
+        return proxies.isEmpty()
+                ? ""
+                : "# The controller must trust the load balancers too, or all their clients count as one. Add this to its ConfigMap:\n"
+                        + commented(
+                                "enable-real-ip: \"true\"\nproxy-real-ip-cidr: \"" + String.join(",", proxies) + "\"");
     }
 
     private static String keepaliveHint(GatewayPolicy policy) {

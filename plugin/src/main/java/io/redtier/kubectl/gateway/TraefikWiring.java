@@ -140,12 +140,17 @@ public final class TraefikWiring {
         String reference = policy.namespace() + "-" + NAME + "@kubernetescrd";
         List<String> gateways = policy.names(RouteKind.Gateway);
         List<String> ingresses = policy.names(RouteKind.Ingress);
-        StringBuilder steps = new StringBuilder(
-                filterStep(policy, RouteKind.HTTPRoute, NAME) + filterStep(policy, RouteKind.GRPCRoute, NAME + GRPC));
+        StringBuilder steps = new StringBuilder();
         if (!gateways.isEmpty()) {
             steps.append("# Start Traefik with this option for each entry point of the Gateways " + list(gateways)
-                    + ":\n" + commented("--entryPoints.NAME.http.middlewares=" + reference));
+                    + ":\n" + commented("--entryPoints.NAME.http.middlewares=" + reference)
+                    + "# Routes and Ingresses on these entry points must not also use the middleware, or requests count twice.\n"
+                    + (gateways.size() < policy.targets().size()
+                            ? "# The following steps apply only to those on other entry points.\n"
+                            : ""));
         }
+        steps.append(filterStep(policy, RouteKind.HTTPRoute, NAME))
+                .append(filterStep(policy, RouteKind.GRPCRoute, NAME + GRPC));
         if (!ingresses.isEmpty()) {
             steps.append("# Add this annotation to the Ingresses " + list(ingresses)
                     + ", or put its value before their other middlewares:\n"

@@ -120,6 +120,25 @@ class WiringTest {
     }
 
     @Test
+    void traefikDoesNotCheckARouteAgainBehindItsGateway() {
+        String yaml = policy.yaml()
+                .replace("group: networking.k8s.io, kind: Ingress", "group: gateway.networking.k8s.io, kind: Gateway");
+
+        assertThat(TraefikWiring.objects(policy.read(yaml)).text())
+                .containsSubsequence(
+                        "--entryPoints.NAME.http.middlewares", "only to those on other entry points", "ExtensionRef");
+    }
+
+    @Test
+    void ingressNginxIsToldToTrustTheLoadBalancers() {
+        assertThat(NginxWiring.ingress(policy.read()).text()).doesNotContain("real-ip");
+
+        assertThat(examples(NginxWiring.ingress(
+                        policy.trusting("edge", "10.0.0.0/8").read())))
+                .isEqualTo(parse("{enable-real-ip: 'true', proxy-real-ip-cidr: 10.0.0.0/8}"));
+    }
+
+    @Test
     void envoyGatewayForwardsTheHeadersOfAllLimitsAndRoutes() {
         RouteEntry.ValueMatch beta = new RouteEntry.ValueMatch("X-Beta", MatchType.Exact, "yes");
         policy.limit("other", "per-key", new Limit().byHeader("*X-Key#"))
@@ -159,6 +178,7 @@ class WiringTest {
                 .containsExactly(HOST, HOST + ":*");
         assertThat(provider.at("/envoyExtAuthzHttp/service").asText())
                 .isEqualTo("redtier-ratelimit.shop.svc.cluster.local");
+        assertThat(wiring.warnings()).singleElement().asString().contains("a provider other than redtier-shop");
 
         Wiring wildcard =
                 ExtAuthzWiring.istio(policy.route("*.shop.test", "edge").read());

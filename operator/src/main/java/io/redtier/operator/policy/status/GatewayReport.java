@@ -51,13 +51,16 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
         status.setHost(RateLimitService.host(policy.id().namespace()));
         status.setHttpPort(RateLimitService.HTTP_PORT);
         status.setGrpcPort(RateLimitService.GRPC_PORT);
-        List<RouteEntry> entries =
-                RouteTables.of(policy.id().source(), result.document().orElseThrow());
+        List<RouteEntry> entries = entries();
         List<RouteStatus> routes = policy.attachment().routes().stream()
                 .flatMap(ref -> route(ref, entries).stream())
                 .toList();
         status.setRoutes(routes.isEmpty() ? null : routes);
         return status;
+    }
+
+    private List<RouteEntry> entries() {
+        return RouteTables.of(policy.id().source(), result.document().orElseThrow());
     }
 
     private static Optional<RouteStatus> route(RouteRef ref, List<RouteEntry> all) {
@@ -89,6 +92,13 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
 
     /** Returns the condition {@code Enforced}, which cannot be true or unknown while the service has no ready pod. */
     StatusCondition enforced(StatusCondition otherwise) {
+        // The document keeps the limits of a policy whose routes are all missing, but they apply to no request.
+        if (PolicyStatuses.NOT_ACCEPTED.equals(otherwise.reason()) && entries().isEmpty()) {
+            return StatusCondition.isFalse(
+                    PolicyStatuses.ENFORCED,
+                    PolicyStatuses.NOT_ACCEPTED,
+                    "this policy is not in effect for any route; see the Accepted condition");
+        }
         boolean followsReports =
                 otherwise.truth() != Truth.FALSE || PolicyStatuses.NOT_YET_LOADED.equals(otherwise.reason());
         return health.readyPods() == 0 && followsReports

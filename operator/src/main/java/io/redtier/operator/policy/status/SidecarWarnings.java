@@ -44,7 +44,6 @@ public final class SidecarWarnings {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(policy.part().limits()).forEach((name, limit) -> {
             if (limit.needsResponse()) {
-
                 warnings.add("spec.limits." + name
                         + " has no effect: the rate limit service does not see responses, which"
                         + " Concurrency and responseCost need; also target the workload behind the route");
