@@ -233,6 +233,24 @@ class RateLimitServiceMockTest {
     }
 
     @Test
+    void aServiceWithOnlyRejectedPoliciesStillGetsItsDocumentThroughRedis() {
+        RouteObjects shop = namespace("edge-renamed");
+        shop.ingress("a", "a.example");
+        shop.policy("old", ingressRef("a"), PROXY);
+        shop.policy("new", ingressRef("misspelled"), PROXY);
+        shop.condition("old", "Accepted", "Accepted");
+        shop.condition("new", "Accepted", "TargetNotFound");
+
+        shop.policy("old").delete();
+        PolicyDocument empty =
+                shop.document(published -> assertThat(published.limits()).isEmpty());
+        assertThat(empty.clusters()).containsOnlyKeys("edge-renamed/redis");
+
+        shop.policy("new", ingressRef("a"), PROXY);
+        shop.document(published -> assertThat(published.limits()).containsOnlyKeys("new/per-ip"));
+    }
+
+    @Test
     void warnsOfLimitsThatNeedTheResponseUnlessAWorkloadAppliesThem() {
         RouteObjects shop = namespace("edge-response");
         shop.ingress("a", "a.example");

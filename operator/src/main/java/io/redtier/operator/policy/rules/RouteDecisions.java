@@ -5,6 +5,7 @@ import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.routes.RouteTables;
 import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -81,7 +82,23 @@ final class RouteDecisions {
                 case NOTHING -> {}
             }
         }
-        return document.withGateway(RouteTables.build(attachments, inputs.routes(), inputs.published()));
+        return (attachments.isEmpty() ? withoutPolicies(inputs) : document)
+                .withGateway(RouteTables.build(attachments, inputs.routes(), inputs.published()));
+    }
+
+    /**
+     * Returns the document of a service that stays without policies. It keeps each Redis that still allows the namespace,
+     * because the pods would otherwise get this document and the next one only when the kubelet updates their volume.
+     */
+    private static PolicyDocument withoutPolicies(WorkloadInputs inputs) {
+        Map<String, ClusterEntry> clusters = new HashMap<>();
+        inputs.clusters().forEach((id, cluster) -> {
+            if (inputs.published().clusters().containsKey(id.text())
+                    && inputs.admits(cluster, inputs.workload().namespace())) {
+                clusters.put(id.text(), cluster.entry());
+            }
+        });
+        return PolicyDocument.of(inputs.workload(), clusters, Map.of(), Map.of(), Map.of());
     }
 
     /** As for workloads, the current targets get the settings that were accepted last. */
