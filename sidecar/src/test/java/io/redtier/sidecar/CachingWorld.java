@@ -13,6 +13,7 @@ import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.HttpCaching;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
@@ -51,6 +52,15 @@ final class CachingWorld implements AutoCloseable {
     }
 
     CachingWorld(Path directory, Map<String, CacheEntry> caches, Map<String, LimitEntry> limits) throws IOException {
+        this(directory, caches, limits, List.of());
+    }
+
+    CachingWorld(
+            Path directory,
+            Map<String, CacheEntry> caches,
+            Map<String, LimitEntry> limits,
+            List<Network> trustedProxies)
+            throws IOException {
         this.limits = limits;
         this.redis = RedisProcess.start(directory);
         this.caches = new TreeMap<>(caches);
@@ -62,7 +72,7 @@ final class CachingWorld implements AutoCloseable {
                         origin.port(),
                         SidecarConfig.AppProtocol.Http1,
                         0,
-                        List.of(),
+                        trustedProxies,
                         Duration.ofSeconds(20)),
                 Redtier.builder().document(document()).commandTimeout(Duration.ofSeconds(5)));
         sidecar.start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
@@ -12,9 +13,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -43,11 +47,17 @@ class PermitsAndCostsIT {
     private static final String UPGRADE = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
             + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n";
 
+    private static final String PROXY = "127.0.0.2";
+
     private static CachingWorld world;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        world = new CachingWorld(directory, Map.of("pages", CachingWorld.cache("/cached")), LIMITS);
+        world = new CachingWorld(
+                directory,
+                Map.of("pages", CachingWorld.cache("/cached")),
+                LIMITS,
+                List.of(Network.parse(PROXY + "/32")));
         world.origin.answer("/ok");
     }
 
@@ -207,5 +217,20 @@ class PermitsAndCostsIT {
                 .end());
         assertThat(get("/echo?user=hal", "X-Cost: 50", "X-Plan: pro")).contains("\"tokens\";q=100;");
         assertThat(get("/ok?user=hal")).contains("\"tokens\";r=98;");
+    }
+
+    @Test
+    void aTrustedProxySelectsThePlan() throws IOException {
+        try (Socket proxy =
+                new Socket(InetAddress.getByName("127.0.0.1"), world.sidecar.port(), InetAddress.getByName(PROXY), 0)) {
+            proxy.setSoTimeout(60_000);
+            proxy.getOutputStream()
+                    .write("GET /ok?user=ida HTTP/1.1\r\nHost: x\r\nX-Plan: pro\r\nConnection: close\r\n\r\n"
+                            .getBytes(StandardCharsets.UTF_8));
+            assertThat(new String(proxy.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("\"tokens\";q=1000;");
+        }
+        assertThat(get("/ok?user=ida", "X-Plan: pro", "X-Forwarded-For: " + PROXY))
+                .contains("\"tokens\";q=100;", "\"tokens\";r=98;");
     }
 }

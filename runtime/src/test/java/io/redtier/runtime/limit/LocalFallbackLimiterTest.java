@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LocalFallbackLimiterTest {
@@ -111,5 +112,25 @@ class LocalFallbackLimiterTest {
                 .extracting(Decision.Limit::within)
                 .containsExactly(true, false);
         assertThat(ask(share, 1).within()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Allow, 9, true", "Deny, 0, false", "LocalShare, 2, true", "LocalShare, 3, false"})
+    void aConcurrencyLimitCountsThePermitsOfThisInstance(OnRedisFailure onFailure, int held, boolean granted) {
+        PreparedLimit limit = call(Algorithm.Concurrency, new Rate(10, SECOND, null), onFailure, Mode.Enforce)
+                .limit();
+        Decision.Limit answer = new LocalFallbackLimiter(clock::get, key -> held)
+                .decide(List.of(new LimitCall(limit, "alice", 1, 42)), 3, true)
+                .get(0);
+        assertThat(answer.within()).isEqualTo(granted);
+        assertThat(answer.holdsPermit()).isEqualTo(granted);
+    }
+
+    @Test
+    void aResponseCostPutsTheShareIntoDebt() {
+        LimitCall call =
+                call(Algorithm.TokenBucket, new Rate(10, SECOND, null), OnRedisFailure.LocalShare, Mode.Enforce);
+        fallback.charge(new LimitCall(call.limit(), "alice", 29), 1);
+        assertThat(ask(call, 1).retryAfter()).isBetween(Duration.ofMillis(1_999), Duration.ofMillis(2_001));
     }
 }

@@ -282,4 +282,32 @@ class PolicyValidatorTest {
                 .asString()
                 .startsWith("spec.limits.large.rate.limit: SlidingWindowLog stores every request, using up to 1.4 MB");
     }
+
+    @Test
+    void warnsIfRedisCouldEvictOrLoseAQuota() {
+        Policy quota = Given.limitPolicy("shop/limits", 1, """
+                clusterRef: {name: shop}
+                targetRefs: [{kind: Deployment, name: catalog}]
+                limits:
+                  monthly: {algorithm: CalendarWindow, calendar: {period: Month}, rate: {limit: 10}, key: [{from: ClientIp}]}
+                """);
+        Resolution unsafe = Given.catalog()
+                .cluster("shop/shop", "allkeys-lru", "")
+                .with(quota)
+                .resolve();
+        assertThat(verdict(unsafe, "shop/limits").warnings())
+                .satisfiesExactly(
+                        warning -> assertThat(warning)
+                                .startsWith("spec.limits.monthly: ")
+                                .contains("may evict the usage", "noeviction"),
+                        warning -> assertThat(warning).contains("may lose the usage", "AppendOnly"));
+        assertThat(verdict(
+                                Given.catalog()
+                                        .durableCluster("shop/shop")
+                                        .with(quota)
+                                        .resolve(),
+                                "shop/limits")
+                        .warnings())
+                .isEmpty();
+    }
 }
