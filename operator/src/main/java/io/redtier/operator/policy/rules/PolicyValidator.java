@@ -195,12 +195,11 @@ final class PolicyValidator {
 
     private static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>(ServerRequirements.warnings(policy, inputs));
-        warnings.addAll(QuotaRisks.warnings(policy, inputs));
         for (ClusterUse use : policy.uses()) {
             ClusterFacts cluster = inputs.clusters().get(use.cluster());
             if (use.purpose() == Purpose.LIMIT
                     && cluster.evicts()
-                    && !QuotaRisks.isQuota(
+                    && !ServerRequirements.isQuota(
                             policy.part().limits().get(use.field().substring("spec.limits.".length())))) {
                 warnings.add(use.field() + ": " + use.cluster().described() + " has memory policy "
                         + cluster.evictionPolicy()
