@@ -2,6 +2,7 @@ package io.redtier.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
@@ -11,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import javax.cache.annotation.CacheResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import reactor.core.publisher.Flux;
@@ -60,8 +63,8 @@ class CacheTagsIT {
         public void change(String tag) {}
 
         @InvalidateTags("item:{#result}")
-        public CompletableFuture<Long> changeLater(long id) {
-            return CompletableFuture.completedFuture(id);
+        public CompletableFuture<Long> changeLater(CompletableFuture<Long> change) {
+            return change;
         }
 
         @InvalidateTags("item:{#id}")
@@ -83,6 +86,14 @@ class CacheTagsIT {
         }
     }
 
+    static class WithJCache {
+        @CacheResult(cacheName = "a")
+        @CacheTags("item:{#id}")
+        public String find(String id) {
+            return id;
+        }
+    }
+
     @Test
     void anInvalidatedTagDropsTheResultsOfAllCaches() {
         try (ConfigurableApplicationContext app = Applications.start(Applications.builder(REDIS.server(), Shop.class)
@@ -98,7 +109,8 @@ class CacheTagsIT {
                     () -> reads.stream().map(Supplier::get).toList();
             for (Runnable change : Arrays.<Runnable>asList(
                     () -> shop.change("item:2"),
-                    () -> shop.changeLater(2).join(),
+                    () -> shop.changeLater(CompletableFuture.completedFuture(2L))
+                            .join(),
                     () -> shop.changeMono(2).block(),
                     () -> shop.changeFlux(2).blockLast())) {
                 List<Object> before = readAll.get();
@@ -121,6 +133,25 @@ class CacheTagsIT {
             }
             assertThat(shop.sync(5).load()).isPositive();
 
+            Item beforeRollback = shop.sync(5);
+            TransactionSynchronizationManager.initSynchronization();
+            try {
+                shop.change("item:5");
+                TransactionSynchronizationUtils.triggerAfterCompletion(TransactionSynchronization.STATUS_ROLLED_BACK);
+            } finally {
+                TransactionSynchronizationManager.clearSynchronization();
+            }
+            Item afterRollback = shop.sync(5);
+            assertThat(afterRollback)
+                    .as("the method may have committed by itself")
+                    .isNotEqualTo(beforeRollback);
+
+            CompletableFuture<Long> slow = new CompletableFuture<>();
+            shop.changeLater(slow).cancel(false);
+            slow.complete(5L);
+            await("invalidation after the caller gave up")
+                    .until(() -> !shop.sync(5).equals(afterRollback));
+
             List<Item> raced = shop.list("raced", () -> shop.change("item:1"));
             assertThat(shop.list("raced", () -> {})).isNotEqualTo(raced);
             assertThat(shop.list("not valid", () -> {})).isNotEqualTo(shop.list("not valid", () -> {}));
@@ -132,5 +163,13 @@ class CacheTagsIT {
         assertThatThrownBy(() ->
                         Applications.builder(REDIS.server(), Typo.class).run().close())
                 .hasStackTraceContaining("Typo.find: there is no parameter \"di\"; use #result or one of [id]");
+    }
+
+    @Test
+    void tagsOnAJCacheMethodFailTheStart() {
+        assertThatThrownBy(() -> Applications.builder(REDIS.server(), WithJCache.class)
+                        .run()
+                        .close())
+                .hasStackTraceContaining("has no effect with JCache annotations");
     }
 }

@@ -94,6 +94,13 @@ public final class TagTemplates {
                 + (named ? "use #result or one of " + names : "compile with -parameters, or use #p0, #p1 and so on"));
     }
 
+    /** Returns whether any tag depends on the method's result. */
+    public boolean usesResult() {
+        return templates.stream()
+                .flatMap(template -> template.placeholders().stream())
+                .anyMatch(placeholder -> placeholder.parameter() == RESULT);
+    }
+
     /**
      * Returns the tags of one call, which may be invalid.
      *

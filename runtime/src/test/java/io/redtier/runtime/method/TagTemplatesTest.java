@@ -34,6 +34,12 @@ class TagTemplatesTest {
                 .hasMessageContaining("has no property \"id\"");
     }
 
+    @Test
+    void tellsWhetherATagNeedsTheResult() {
+        assertThat(parse("all", "{#p0}").usesResult()).isFalse();
+        assertThat(parse("all", "{#p0}:{#result.id}").usesResult()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             item:#p0          | placeholder is malformed

@@ -31,32 +31,38 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
         Function<Object, CompletionStage<Boolean>> later =
                 value -> redtier.get().invalidateTagsAsync(templates.evaluateValid(call.getArguments(), value));
         if (result instanceof CompletionStage<?> stage) {
+            // A copy, because a caller's timeout or cancellation would otherwise skip the invalidation.
             return stage.thenCompose(value -> later.apply(value).thenApply(done -> value))
-                    .toCompletableFuture();
+                    .toCompletableFuture()
+                    .copy();
         }
         if (result != null && result.getClass().getName().startsWith("reactor.core.")) {
-            return ReactorResults.followedBy(result, later);
+            return ReactorResults.followedBy(result, templates.usesResult(), later);
         }
         List<String> tags = templates.evaluateValid(call.getArguments(), result);
         // Before the commit of a caller's transaction, another reader could cache the old state again.
-        Transactions.afterCommit(() -> redtier.get().invalidateTags(tags), () -> {});
+        // A rollback invalidates too, because the method may have committed a transaction of its own.
+        Runnable invalidate = () -> redtier.get().invalidateTags(tags);
+        Transactions.afterCommit(invalidate, invalidate);
         return result;
     }
 
     /** Loaded only if the application has Reactor. */
     private static final class ReactorResults {
-        static Object followedBy(Object result, Function<Object, CompletionStage<Boolean>> invalidate) {
+        static Object followedBy(
+                Object result, boolean usesResult, Function<Object, CompletionStage<Boolean>> invalidate) {
             if (result instanceof Mono<?> mono) {
                 return mono.singleOptional().flatMap(value -> Mono.fromCompletionStage(invalidate.apply(value))
                         .then(Mono.justOrEmpty(value)));
             }
-            return result instanceof Flux<?> flux ? Flux.defer(() -> followedBy(flux, invalidate)) : result;
+            return result instanceof Flux<?> flux ? Flux.defer(() -> followedBy(flux, usesResult, invalidate)) : result;
         }
 
-        private static <T> Flux<T> followedBy(Flux<T> flux, Function<Object, CompletionStage<Boolean>> invalidate) {
+        private static <T> Flux<T> followedBy(
+                Flux<T> flux, boolean usesResult, Function<Object, CompletionStage<Boolean>> invalidate) {
             List<T> emitted = Collections.synchronizedList(new ArrayList<>());
             Supplier<CompletionStage<Boolean>> end = () -> invalidate.apply(List.copyOf(emitted));
-            return flux.doOnNext(emitted::add)
+            return (usesResult ? flux.doOnNext(emitted::add) : flux)
                     // A subscriber that takes only the first elements cancels after changes have been made.
                     .doOnCancel(() -> {
                         CompletionStage<Boolean> unused = end.get();

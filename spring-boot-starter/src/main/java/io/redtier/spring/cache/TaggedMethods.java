@@ -61,8 +61,18 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         Method method = AopUtils.getMostSpecificMethod(called, ClassUtils.getUserClass(target));
         CacheTags stored = AnnotatedElementUtils.findMergedAnnotation(method, CacheTags.class);
         InvalidateTags invalidated = AnnotatedElementUtils.findMergedAnnotation(method, InvalidateTags.class);
+        if (stored != null && usesJCache(method)) {
+            throw new IllegalArgumentException("@CacheTags on " + method
+                    + " has no effect with JCache annotations; use Spring's @Cacheable or @CachePut");
+        }
         return new Tags(
                 stored == null ? null : TagTemplates.parse(stored.value(), method),
                 invalidated == null ? null : TagTemplates.parse(invalidated.value(), method));
+    }
+
+    /** Spring's interceptor for these annotations does not tell a cache which method calls it. */
+    private static boolean usesJCache(Method method) {
+        return AnnotatedElementUtils.isAnnotated(method, "javax.cache.annotation.CacheResult")
+                || AnnotatedElementUtils.isAnnotated(method, "javax.cache.annotation.CachePut");
     }
 }

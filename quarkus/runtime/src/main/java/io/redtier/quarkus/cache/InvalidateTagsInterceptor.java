@@ -45,9 +45,11 @@ public class InvalidateTagsInterceptor {
                     Uni.createFrom().completionStage(() -> redtier.invalidateTagsAsync(tags.apply(value)))));
         }
         if (result instanceof CompletionStage<?> stage) {
+            // A copy, because a caller's timeout or cancellation would otherwise skip the invalidation.
             CompletionStage<?> invalidated = stage.thenCompose(value ->
                             redtier.invalidateTagsAsync(tags.apply(value)).thenApply(done -> value))
-                    .toCompletableFuture();
+                    .toCompletableFuture()
+                    .copy();
             return invalidated;
         }
         redtier.invalidateTags(tags.apply(result));
