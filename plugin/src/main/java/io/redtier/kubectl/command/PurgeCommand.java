@@ -11,7 +11,7 @@ import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.status.StatusReader;
 import io.redtier.kubectl.text.SafeText;
-import io.redtier.runtime.tag.TagNames;
+import io.redtier.runtime.document.TagNames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheTagger;
+import io.redtier.runtime.document.TagNames;
 import io.redtier.runtime.tag.EntryTags;
 import io.redtier.runtime.tag.TagLog;
 import io.redtier.runtime.tag.TagLogs;
-import io.redtier.runtime.tag.TagNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package io.redtier.runtime.tag;
 
+import io.redtier.runtime.document.TagNames;
+
 /**
  * The tags of a cached value.
  *

@@ -1,5 +1,6 @@
 package io.redtier.runtime.tag;
 
+import io.redtier.runtime.document.TagCalls.Position;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -11,14 +12,6 @@ final class TagIndex {
     private volatile long floor;
     private volatile Position position = new Position(0, "");
     private int pruneAbove = MIN_PRUNED_SIZE;
-
-    /**
-     * A place in the log.
-     *
-     * @param version all invalidations up to this version are known
-     * @param tag     the tag that was invalidated with this version, by which Redis detects a lost end of the log; or empty
-     */
-    record Position(long version, String tag) {}
 
     Position position() {
         return position;

@@ -3,6 +3,7 @@ package io.redtier.runtime.tag;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.TagCalls;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
@@ -137,9 +138,9 @@ public final class TagLog {
     /** Adds a page of the log, and returns whether it was the last. */
     private boolean apply(List<?> reply) {
         long floor = (Long) reply.get(0);
-        TagIndex.Position last = new TagIndex.Position(floor, "");
+        TagCalls.Position last = new TagCalls.Position(floor, "");
         for (int i = 2; i < reply.size(); i += 2) {
-            last = new TagIndex.Position((Long) reply.get(i + 1), ScriptValues.text(reply.get(i)));
+            last = new TagCalls.Position((Long) reply.get(i + 1), ScriptValues.text(reply.get(i)));
             index.add(HexFormat.fromHexDigitsToLong(last.tag()), last.version());
         }
         index.raiseFloor(floor);
@@ -185,7 +186,7 @@ public final class TagLog {
                 head);
         index.raiseFloor(Long.parseLong(words[0]));
         if (Long.parseLong(words[1]) == position()) {
-            index.advance(new TagIndex.Position(head, words[words.length - 1]));
+            index.advance(new TagCalls.Position(head, words[words.length - 1]));
         } else if (head > position()) {
             expire();
         }

@@ -3,6 +3,7 @@ package io.redtier.runtime.tag;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.TagNames;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.AsyncCalls;

@@ -1,2 +1,2 @@
-/** Tags of cached values: their limits, and the log of their invalidations in Redis and in each instance. */
+/** Tags of cached values: the log of their invalidations in Redis and in each instance. */
 package io.redtier.runtime.tag;

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.tag.TagNames;
+import io.redtier.runtime.document.TagNames;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;

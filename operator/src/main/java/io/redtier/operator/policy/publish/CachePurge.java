@@ -15,7 +15,7 @@ import io.redtier.operator.policy.status.PolicyStatuses;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.tag.TagNames;
+import io.redtier.runtime.document.TagNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;

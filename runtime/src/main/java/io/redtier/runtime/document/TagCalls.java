@@ -1,7 +1,5 @@
-package io.redtier.runtime.tag;
+package io.redtier.runtime.document;
 
-import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +20,14 @@ public final class TagCalls {
 
     private TagCalls() {}
 
+    /**
+     * A place in the log.
+     *
+     * @param version all invalidations up to this version are known
+     * @param tag     the tag that was invalidated with this version, by which Redis detects a lost end of the log; or empty
+     */
+    public record Position(long version, String tag) {}
+
     /** The keys and arguments of one call. */
     public record Call(List<String> keys, List<String> arguments) {}
 
@@ -31,10 +37,11 @@ public final class TagCalls {
      * @param caches one or more caches with the same key prefix, by name
      */
     public static Call invalidate(Map<String, CacheEntry> caches, long[] hashes) {
-        return invalidate(caches, hashes, new TagIndex.Position(-1, ""), 0);
+        return invalidate(caches, hashes, new Position(-1, ""), 0);
     }
 
-    static Call invalidate(Map<String, CacheEntry> caches, long[] hashes, TagIndex.Position position, long seen) {
+    /** Returns the call of {@link #LOG} that invalidates tags, and reads the log from a position. */
+    public static Call invalidate(Map<String, CacheEntry> caches, long[] hashes, Position position, long seen) {
         Duration kept = caches.values().stream()
                 .map(TagCalls::kept)
                 .max(Comparator.naturalOrder())
@@ -48,11 +55,12 @@ public final class TagCalls {
         return new Call(List.of(KeySchema.tagLogKey(keyPrefix)), arguments);
     }
 
-    static Call read(String keyPrefix, TagIndex.Position position, long seen) {
+    /** Returns the call of {@link #LOG} that reads the log from a position. */
+    public static Call read(String keyPrefix, Position position, long seen) {
         return new Call(List.of(KeySchema.tagLogKey(keyPrefix)), arguments(position, seen, Duration.ZERO, ""));
     }
 
-    private static List<String> arguments(TagIndex.Position position, long seen, Duration kept, String channel) {
+    private static List<String> arguments(Position position, long seen, Duration kept, String channel) {
         return new ArrayList<>(List.of(
                 Long.toString(position.version()),
                 position.tag(),

@@ -1,4 +1,4 @@
-package io.redtier.runtime.tag;
+package io.redtier.runtime.document;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
