@@ -59,7 +59,6 @@ public final class Redtier implements AutoCloseable {
         if (settings.declared != null && policies.current().document() == null) {
             policies.offer("the application's properties", settings.declared.document());
         }
-        handles.awaitIssuerKeys();
     }
 
     /** Starts with the defaults of a pod: folders as mounted, or as REDTIER_POLICY_DIR, REDTIER_BINDING_DIR say. */

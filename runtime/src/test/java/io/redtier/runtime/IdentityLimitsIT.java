@@ -4,20 +4,28 @@ import static io.redtier.runtime.testing.KeyServer.payload;
 import static io.redtier.runtime.testing.TokenPolicies.issuer;
 import static io.redtier.runtime.testing.TokenPolicies.jwks;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.KeyServer;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.SigningKey;
 import io.redtier.runtime.testing.TokenPolicies;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Limits by verified claims and by secret key parts, on a real Redis. */
@@ -108,6 +116,33 @@ class IdentityLimitsIT {
     }
 
     @Test
+    void aPolicyWithANewKeyUrlTakesEffectWithItsKeys(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("policies.json");
+        Files.write(file, PolicyDocuments.write(document(Map.of("user", BY_SUB + REJECTING))));
+        RequestAttributes request = signed("'sub': 'ann'");
+        List<Boolean> allowedAtChange = new CopyOnWriteArrayList<>();
+        try (KeyServer server = new KeyServer(KEY)) {
+            redtier = Redtier.builder()
+                    .policyDirectory(directory)
+                    .commandTimeout(Duration.ofSeconds(10))
+                    .onPolicyChange(changed -> {
+                        if (changed.generation() == 2) {
+                            allowedAtChange.add(allowed(request));
+                        }
+                    })
+                    .build();
+            assertThat(allowed(request)).isTrue();
+
+            PolicyDocument byUrl = document(Map.of("user", BY_SUB + TokenPolicies.jwt(server, "Reject")));
+            Files.write(file, PolicyDocuments.write(byUrl.withGeneration(2)));
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> !allowedAtChange.isEmpty());
+            assertThat(allowedAtChange).containsExactly(true);
+            assertThat(server.requests()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void shadowModeRejectsNoToken() {
         start(Map.of("user", BY_SUB + "'mode': 'Shadow', " + REJECTING));
 
@@ -190,10 +225,14 @@ class IdentityLimitsIT {
 
     private void start(Map<String, String> limits) {
         redtier = Redtier.builder()
-                .document(TokenPolicies.document(REDIS.server().address(), limits))
+                .document(document(limits))
                 .meterRegistry(meters)
                 .commandTimeout(Duration.ofSeconds(10))
                 .build();
+    }
+
+    private static PolicyDocument document(Map<String, String> limits) {
+        return TokenPolicies.document(REDIS.server().address(), limits);
     }
 
     private static RequestAttributes signed(String claims) {

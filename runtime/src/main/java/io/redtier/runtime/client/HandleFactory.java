@@ -104,6 +104,7 @@ public final class HandleFactory implements AutoCloseable {
         this.limiter = new ScriptedRateLimiter(
                 policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations, identities);
         backgroundTasks.running.add(identities);
+        policies.prepareWith(document -> identities.prepare(document, FIRST_KEYS_TIMEOUT));
         policies.addListener(document -> identities.update());
         policies.reports().keyErrors(identities::keyErrors);
         backgroundTasks.running.add(limiter.heldPermits());
@@ -113,11 +114,6 @@ public final class HandleFactory implements AutoCloseable {
 
     public PolicyStore policies() {
         return policies;
-    }
-
-    /** Gives the first download of token issuers' keys a moment, so that the first requests find the keys. */
-    public void awaitIssuerKeys() {
-        identities.awaitKeys(FIRST_KEYS_TIMEOUT);
     }
 
     public RateLimiter limiter() {

@@ -8,7 +8,12 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.identity.Verifiers.Shared;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
@@ -33,6 +38,9 @@ public final class Identities implements AutoCloseable {
     /** For requests that were in progress when the document changed. */
     private volatile Verifiers previous = Verifiers.NONE;
 
+    /** The downloads for a document that is not in effect yet. Guarded by this. */
+    private final Map<KeyDownload, RemoteKeys> prepared = new HashMap<>();
+
     private boolean closed;
 
     /** @param documents returns the current document, or null before the first */
@@ -53,7 +61,10 @@ public final class Identities implements AutoCloseable {
         if (closed || document == null || current.isFor(document)) {
             return;
         }
-        Verifiers next = current.next(document, intervals);
+        Verifiers next = current.next(
+                document,
+                download -> Objects.requireNonNullElseGet(
+                        prepared.remove(download), () -> new RemoteKeys(download, intervals)));
         if (current.byLimit().isEmpty() && !next.byLimit().isEmpty()) {
             Gauge.builder("redtier.limit.tokens.cached", cache, VerifiedTokens::size)
                     .register(meters);
@@ -67,17 +78,33 @@ public final class Identities implements AutoCloseable {
         });
     }
 
-    /** Waits until each issuer's first download has succeeded or failed, but no longer than {@code timeout}. */
-    public void awaitKeys(Duration timeout) {
-        update();
+    /**
+     * Downloads the keys that a document adds, before the document takes effect. Waits until each first download has
+     * succeeded or failed, but no longer than {@code timeout}.
+     */
+    public void prepare(PolicyDocument document, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            for (RemoteKeys keys : current.remote().values()) {
+            for (RemoteKeys keys : startDownloads(document)) {
                 keys.awaitFirstAttempt(deadline);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private synchronized List<RemoteKeys> startDownloads(PolicyDocument document) {
+        Set<KeyDownload> added = new HashSet<>(closed ? Set.of() : Verifiers.downloads(document));
+        added.removeAll(current.remote().keySet());
+        // A prepared document may never take effect.
+        prepared.forEach((download, keys) -> {
+            if (!added.contains(download)) {
+                keys.close();
+            }
+        });
+        prepared.keySet().retainAll(added);
+        added.forEach(download -> prepared.computeIfAbsent(download, unused -> new RemoteKeys(download, intervals)));
+        return List.copyOf(prepared.values());
     }
 
     /** Returns, by issuer, why the last attempt to load its keys failed. */
@@ -141,16 +168,22 @@ public final class Identities implements AutoCloseable {
     }
 
     private Identity identity(Shared shared, RequestAttributes request, boolean mayVerify) {
-        String token = token(request.header(shared.settings().header()));
-        Identity unverifiable = unverifiable(token);
+        String header = request.header(shared.settings().header());
+        Identity unverifiable =
+                header.isEmpty() || header.length() > MAX_TOKEN_LENGTH ? unverifiable(token(header)) : null;
         if (unverifiable != null) {
             return unverifiable;
         }
         long now = clock.millis() / 1000;
-        VerifiedTokens.Key key = VerifiedTokens.Key.of(shared.id(), token);
+        // The whole header is hashed, so that a cached token is not copied out of it.
+        VerifiedTokens.Key key = VerifiedTokens.Key.of(shared.id(), header);
         Identity cached = cache.get(key, now);
-        if (cached != null || !mayVerify) {
+        if (cached != null) {
             return cached;
+        }
+        String token = token(header);
+        if (token.isEmpty() || !mayVerify) {
+            return unverifiable(token);
         }
         Verification verification = shared.verifier().verify(token, now);
         cache.put(key, verification);
@@ -186,5 +219,6 @@ public final class Identities implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         current.remote().values().forEach(RemoteKeys::close);
+        prepared.values().forEach(RemoteKeys::close);
     }
 }

@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The verifiers of one policy document. Limits with equal token settings share a verifier, so a token is verified once.
@@ -25,21 +27,30 @@ record Verifiers(PolicyDocument document, Map<String, Shared> byLimit, Map<KeyDo
     /** @param id identifies the verifier in {@link VerifiedTokens} */
     record Shared(long id, JwtEntry settings, Set<String> claimNames, TokenVerifier verifier) {}
 
-    /** Returns the verifiers of another document. Unchanged verifiers and downloaded keys are carried over. */
-    Verifiers next(PolicyDocument next, RemoteKeys.Intervals intervals) {
+    /** Returns the key sets that the limits of a document download. */
+    static Set<KeyDownload> downloads(PolicyDocument document) {
+        return document.limits().values().stream()
+                .filter(limit -> limit.jwt() != null)
+                .flatMap(limit -> limit.jwt().issuers().stream())
+                .filter(issuer -> issuer.jwksUrl() != null)
+                .map(Verifiers::download)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the verifiers of another document. Unchanged verifiers and downloaded keys are carried over.
+     *
+     * @param start returns the source for a download that this document does not have
+     */
+    Verifiers next(PolicyDocument next, Function<KeyDownload, RemoteKeys> start) {
         Map<JwtEntry, Set<String>> claims = new HashMap<>();
         next.limits().values().stream().filter(limit -> limit.jwt() != null).forEach(limit -> claims.computeIfAbsent(
                         limit.jwt(), settings -> new HashSet<>())
                 .addAll(limit.claimNames()));
         Map<KeyDownload, RemoteKeys> sources = new HashMap<>();
-        claims.keySet().stream()
-                .flatMap(settings -> settings.issuers().stream())
-                .filter(issuer -> issuer.jwksUrl() != null)
-                .forEach(issuer -> sources.computeIfAbsent(
-                        download(issuer),
-                        download -> remote.containsKey(download)
-                                ? remote.get(download)
-                                : new RemoteKeys(download, intervals)));
+        for (KeyDownload download : downloads(next)) {
+            sources.put(download, remote.containsKey(download) ? remote.get(download) : start.apply(download));
+        }
         Map<JwtEntry, Shared> shared = new HashMap<>();
         claims.forEach((settings, names) -> shared.put(settings, shared(settings, names, sources)));
         Map<String, Shared> limits = new HashMap<>();

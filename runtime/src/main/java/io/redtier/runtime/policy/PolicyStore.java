@@ -53,6 +53,7 @@ public final class PolicyStore implements AutoCloseable {
     private final Set<RedisConnection> retired = ConcurrentHashMap.newKeySet();
 
     private volatile ActivePolicy active = ActivePolicy.NONE;
+    private volatile Consumer<PolicyDocument> preparation = document -> {};
     private boolean closed;
 
     /**
@@ -80,6 +81,11 @@ public final class PolicyStore implements AutoCloseable {
     /** Calls the listener after each change, in the thread of the source; it must not block. */
     public void addListener(Consumer<PolicyDocument> listener) {
         listeners.add(listener);
+    }
+
+    /** Sets what runs before a newer document may take effect, in the thread of the source. It may block briefly. */
+    public void prepareWith(Consumer<PolicyDocument> preparation) {
+        this.preparation = preparation;
     }
 
     /** Why the last document of a source was refused; empty if none was. */
@@ -177,6 +183,9 @@ public final class PolicyStore implements AutoCloseable {
 
     private void offer(
             String source, PolicyDocument document, boolean genuine, boolean hasKey, BooleanSupplier current) {
+        if (active.document() == null || document.generation() > generation()) {
+            preparation.accept(document);
+        }
         synchronized (this) {
             if (closed || !current.getAsBoolean() || !prevails(source, document, genuine, hasKey)) {
                 return;

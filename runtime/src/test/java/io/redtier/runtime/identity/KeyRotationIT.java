@@ -173,7 +173,8 @@ class KeyRotationIT {
     private void start(Duration period, Duration minimum) {
         identities = new Identities(
                 () -> document, new SimpleMeterRegistry(), Clock.systemUTC(), new Intervals(period, minimum));
-        identities.awaitKeys(PATIENCE);
+        identities.prepare(document, PATIENCE);
+        identities.update();
     }
 
     private static PolicyDocument document(String source) {

@@ -50,7 +50,7 @@ class TokenVerificationIT {
                 """));
         identities = new Identities(
                 () -> document, new SimpleMeterRegistry(), Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC));
-        identities.awaitKeys(Duration.ofMinutes(1));
+        identities.prepare(document, Duration.ofMinutes(1));
     }
 
     @AfterAll
