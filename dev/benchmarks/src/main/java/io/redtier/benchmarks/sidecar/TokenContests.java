@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
@@ -61,6 +62,9 @@ final class TokenContests {
         try (HttpConnections connections = new HttpConnections(sidecar.port(), "", 1)) {
             Operation byHeader = random -> connections.getWithHeaders("/header", headers.get(random % USERS));
             Operation byClaim = random -> connections.getWithHeaders("/claims", headers.get(random % USERS));
+            // On a slow machine, a timed warm-up would leave tokens to be verified during the contest.
+            AtomicInteger sent = new AtomicInteger();
+            Load.run(random -> byClaim.run(sent.getAndIncrement()), THREADS, () -> sent.get() >= USERS);
             // A contest warms up only until this process has compiled its code, and the sidecar takes longer.
             Load.run(
                     random -> (random % 2 == 0 ? byHeader : byClaim).run(random / 2),
