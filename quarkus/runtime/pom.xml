@@ -40,6 +40,11 @@
       <artifactId>resteasy-reactive</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- For applications with quarkus-smallrye-health. -->
     <dependency>
       <groupId>org.eclipse.microprofile.health</groupId>

@@ -1,6 +1,7 @@
 package io.redtier.quarkus.deployment;
 
 import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,10 +17,16 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.quarkus.deployment.Shop.Part;
 import io.redtier.quarkus.deployment.Shop.Tenant;
+import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
+import io.restassured.RestAssured;
 import jakarta.inject.Inject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -210,6 +217,19 @@ class ShopIT {
                 .statusCode(409)
                 .contentType("application/problem+json")
                 .body("type", equalTo("urn:redtier:problem:locked"), "status", equalTo(409));
+    }
+
+    @Test
+    void releasesThePermitOfAStreamThatTheClientLeaves() throws IOException {
+        DistributedSemaphore running = redtier.semaphore("running");
+        try (Socket client = new Socket("localhost", RestAssured.port)) {
+            client.setSoTimeout(60_000);
+            client.getOutputStream().write("GET /chat/stream HTTP/1.1\r\nHost: shop\r\n\r\n".getBytes(UTF_8));
+            var response = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+            assertThat(response.lines().anyMatch("data:first"::equals)).isTrue();
+            assertThat(running.availablePermits("all")).isZero();
+        }
+        await().atMost(Duration.ofSeconds(60)).until(() -> running.availablePermits("all") == 1);
     }
 
     @Test

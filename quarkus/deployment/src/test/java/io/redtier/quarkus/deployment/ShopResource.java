@@ -1,10 +1,13 @@
 package io.redtier.quarkus.deployment;
 
 import io.redtier.runtime.Redtier;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,5 +73,13 @@ public class ShopResource {
         return Response.ok("free " + redtier.semaphore("running").availablePermits("all"))
                 .header("X-Cost", 40)
                 .build();
+    }
+
+    /** Sends one event, and never ends. */
+    @GET
+    @Path("chat/stream")
+    @Produces(MediaType.SERVER_SENT_EVENTS)
+    public Multi<String> stream() {
+        return Multi.createFrom().emitter(events -> events.emit("first"));
     }
 }

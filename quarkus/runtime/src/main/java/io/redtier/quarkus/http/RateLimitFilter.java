@@ -8,6 +8,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.RequestAttributes;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -55,11 +56,17 @@ public class RateLimitFilter implements ContainerRequestFilter, ContainerRespons
                 .with(passed -> request.resume(), request::resume);
     }
 
-    /** Arranges that the request's permits are released when it is complete. */
+    /** Arranges that the request's permits are released when it is complete, or when its client disconnects. */
     private Decision follow(ContainerRequestContext context, ResteasyReactiveRequestContext server, Decision decision) {
         limits.limiter().track(decision).ifPresent(admitted -> {
             context.setProperty(ADMITTED, admitted);
             server.registerCompletionCallback(failure -> admitted.finish());
+            // Quarkus never completes a request whose client disconnects from a streamed response.
+            RoutingContext routing = server.serverRequest().unwrap(RoutingContext.class);
+            routing.addEndHandler(end -> admitted.finish());
+            if (routing.response().closed()) {
+                admitted.finish();
+            }
         });
         return decision;
     }
