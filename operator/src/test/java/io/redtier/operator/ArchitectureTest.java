@@ -62,11 +62,12 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .haveNameMatching("redis\\.clients\\.jedis\\.[A-Z]\\w*"); // its exceptions are for everybody
 
+    /** SubjectUsage encodes a script call exactly as the library does, and opens no connection. */
     @ArchTest
     static final ArchRule THE_RUNTIME_GIVES_ITS_DOCUMENT_MODEL_AND_TLS_ONLY = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io\\.redtier\\.runtime\\.(?!document\\.|tls\\.).*");
+            .haveNameMatching("io\\.redtier\\.runtime\\.(?!document\\.|tls\\.|limit\\.SubjectUsage).*");
 
     @ArchTest
     static final ArchRule REDISCLUSTERS_KNOW_NO_POLICIES = noClasses()
