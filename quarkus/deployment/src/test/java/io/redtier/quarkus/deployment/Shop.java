@@ -84,6 +84,11 @@ public class Shop {
         return Uni.createFrom().item(id);
     }
 
+    @InvalidateTags("product:{#result}")
+    public CompletionStage<String> renameWhen(CompletionStage<String> renamed) {
+        return renamed;
+    }
+
     @CacheResult(cacheName = "odd")
     public Odd odd() {
         return new Odd();

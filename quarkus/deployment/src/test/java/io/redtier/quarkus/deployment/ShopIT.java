@@ -29,6 +29,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -90,6 +91,15 @@ class ShopIT {
             assertThat(shop.search("t")).isNotEqualTo(found);
             assertThat(shop.searchLater(tenant).await().indefinitely()).isNotEqualTo(later);
         }
+    }
+
+    @Test
+    void aMethodInvalidatesItsTagsAfterItsCallerHasStoppedWaiting() {
+        List<Shop.Product> found = shop.search("slow");
+        CompletableFuture<String> renamed = new CompletableFuture<>();
+        shop.renameWhen(renamed).toCompletableFuture().cancel(false);
+        renamed.complete("slow");
+        await().until(() -> !shop.search("slow").equals(found));
     }
 
     @Test
