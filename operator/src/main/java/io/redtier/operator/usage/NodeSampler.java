@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.resps.ScanResult;
 
@@ -55,7 +56,7 @@ public final class NodeSampler {
     /**
      * Scans the next keys, unless the data is unchanged since the last pass, and returns the estimates for this node.
      *
-     * @throws redis.clients.jedis.exceptions.JedisException if the node is unavailable; the next round repeats this one
+     * @throws JedisException if the node is unavailable or no longer owns its shard; the next round repeats this one
      */
     public ClusterUsage round(Jedis redis, KeyOwners owners, int keysPerSecond, Instant now)
             throws InterruptedException {
@@ -117,6 +118,10 @@ public final class NodeSampler {
                 TimeUnit.MICROSECONDS.sleep(
                         1_000_000L * Math.max(BATCH, found.getResult().size()) / keysPerSecond);
             }
+        }
+        // After a failover, the former primary redirects MEMORY USAGE, and its shard would seem to be empty.
+        if (passStart.sharded() && redis.info("replication").contains("role:slave")) {
+            throw new JedisException("the node is no longer a primary");
         }
         estimator.add(batches.sample(), redis.dbSize(), ended);
         cursor = next;

@@ -10,6 +10,7 @@ import static io.redtier.operator.usage.Usages.SHOP;
 import static io.redtier.operator.usage.Usages.START;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** Compares the estimates with what real servers report for every key. */
 class NodeSamplerIT {
@@ -119,6 +121,30 @@ class NodeSamplerIT {
             rounds++;
         } while (sampler.isInPass());
         assertThat(rounds).isGreaterThan(3);
+    }
+
+    @Test
+    void aFormerPrimaryInClusterModeIsNotMistakenForAnEmptyShard(@TempDir Path other) throws InterruptedException {
+        start(ServerLine.REDIS_7_0, "--cluster-enabled", "yes");
+        redis.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");
+        await().atMost(Duration.ofMinutes(1)).until(() -> redis.clusterInfo().contains("cluster_state:ok"));
+        fill("ads:banners:{1}", 100, 1, "ttl");
+        assertThat(round().of(BANNERS).keys()).isEqualTo(100);
+
+        // A node that loses all its slots to a higher epoch becomes a replica, as in a failover.
+        try (RedisProcess successor =
+                        RedisProcess.start(ServerLine.REDIS_7_0.program(), other, "other", "--cluster-enabled", "yes");
+                Jedis next = successor.connect()) {
+            next.sendCommand(Protocol.Command.CLUSTER, "SET-CONFIG-EPOCH", "100");
+            next.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");
+            redis.configSet("cluster-announce-ip", server.host());
+            next.configSet("cluster-announce-ip", successor.host());
+            redis.clusterMeet(successor.host(), 6379);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> redis.info("replication").contains("role:slave"));
+
+            assertThatThrownBy(this::round).isInstanceOf(JedisException.class).hasMessageContaining("primary");
+        }
     }
 
     @Test
