@@ -51,7 +51,7 @@ final class AsyncLoads {
 
     private <T> CompletableFuture<Lookup<T>> store(LeasedLoad<T> load, T value, long nanos) {
         CacheSnapshot<T> snapshot = load.snapshot();
-        CacheSnapshot.Encoded<T> encoded = load.item(
+        EncodedEntry<T> encoded = load.item(
                 value, snapshot.meters().loaded(nanos), snapshot.policy().ttl());
         CacheStore store = load.store();
         return store.eval(

@@ -147,7 +147,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     }
 
     private CompletableFuture<Boolean> put(CacheSnapshot<T> snapshot, String key, T value) {
-        CacheSnapshot.Encoded<T> encoded = snapshot.encode(key, value, snapshot.version(), meters.lastLoadMillis());
+        EncodedEntry<T> encoded =
+                EntryEncoder.encode(snapshot, key, value, snapshot.version(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
         CompletableFuture<?> call = encoded == null
                 ? store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall())

@@ -18,9 +18,11 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
     boolean putAll(Map<String, ? extends T> values) {
         CacheVersion version = snapshot.latestVersion();
         // All first, so that nothing has happened if one cannot be written.
-        Map<String, CacheSnapshot.Encoded<T>> toStore = new LinkedHashMap<>();
+        Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
         values.forEach((key, value) -> toStore.put(
-                key, snapshot.encode(key, value, version, snapshot.meters().lastLoadMillis())));
+                key,
+                EntryEncoder.encode(
+                        snapshot, key, value, version, snapshot.meters().lastLoadMillis())));
         List<String> unstorable = new ArrayList<>();
         toStore.forEach((key, encoded) -> {
             if (encoded == null) {
@@ -30,13 +32,13 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
         toStore.keySet().removeAll(unstorable);
         boolean done = invalidateAll(unstorable);
         for (List<String> keys : BatchSizer.split(
-                toStore.keySet(), key -> CacheSnapshot.size(toStore.get(key).parts()))) {
+                toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
             done &= snapshot.change("store values", () -> store(keys, toStore), keys.toArray(String[]::new));
         }
         return done && unstorable.stream().allMatch(key -> values.get(key) == null);
     }
 
-    private void store(List<String> keys, Map<String, CacheSnapshot.Encoded<T>> toStore) {
+    private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
         if (snapshot.isHash() || snapshot.redis().hasSlots()) {
             List<ScriptBatch.Call> calls = new ArrayList<>(keys.size());
             keys.forEach(key -> calls.add(snapshot.store(key)

@@ -82,7 +82,7 @@ final class BulkFetch {
                 } else {
                     found[some.get(i)] = entry;
                     if (!entry.isEmpty()) {
-                        snapshot.batchSizer().record(CacheSnapshot.size(entry));
+                        snapshot.batchSizer().record(EncodedEntry.size(entry));
                     }
                 }
             }

@@ -177,10 +177,10 @@ final class BulkRead<T> {
             Map<String, T> values = LoaderCalls.loadAll(snapshot.name(), keys, loader);
             int millis = snapshot.meters().loaded(System.nanoTime() - start);
             snapshot.meters().count(Event.BULK_MISS, keys.size() - 1);
-            Map<String, CacheSnapshot.Encoded<T>> toStore = new LinkedHashMap<>();
+            Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
             values.forEach((key, value) -> {
-                CacheSnapshot.Encoded<T> encoded =
-                        snapshot.encodeLoaded(key, value, version, millis, ChronoUnit.FOREVER.getDuration());
+                EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
+                        snapshot, key, value, version, millis, ChronoUnit.FOREVER.getDuration());
                 if (encoded != null) {
                     toStore.put(key, encoded);
                 }
@@ -193,10 +193,10 @@ final class BulkRead<T> {
         }
     }
 
-    private void store(Map<String, CacheSnapshot.Encoded<T>> toStore) {
+    private void store(Map<String, EncodedEntry<T>> toStore) {
         try {
             for (List<String> keys : BatchSizer.split(
-                    toStore.keySet(), key -> CacheSnapshot.size(toStore.get(key).parts()))) {
+                    toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
                 store(keys, toStore);
             }
         } catch (RedisUnavailableException e) {
@@ -204,7 +204,7 @@ final class BulkRead<T> {
         }
     }
 
-    private void store(List<String> keys, Map<String, CacheSnapshot.Encoded<T>> toStore) {
+    private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
         List<ScriptBatch.Call> calls = keys.stream()
                 .map(key -> stores.get(key)
                         .storeCall(
@@ -216,7 +216,7 @@ final class BulkRead<T> {
         for (int i = 0; i < keys.size(); i++) {
             String key = keys.get(i);
             if (ScriptValues.isOne(replies.get(i))) {
-                snapshot.batchSizer().record(CacheSnapshot.size(toStore.get(key).parts()));
+                snapshot.batchSizer().record(EncodedEntry.size(toStore.get(key).parts()));
                 snapshot.keepNear(key, marks.get(key), toStore.get(key));
             } else {
                 snapshot.meters().count(Event.DISCARDED);

@@ -9,12 +9,9 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
-import io.redtier.runtime.json.JsonFailures;
-import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
 import io.redtier.runtime.redis.RedisConnection;
-import io.redtier.runtime.tag.EntryTags;
 import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
 import java.time.Clock;
@@ -23,7 +20,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,14 +60,6 @@ record CacheSnapshot<T>(
         long settledAt) {
     private static final Logger LOG = LoggerFactory.getLogger(CacheSnapshot.class);
     private static final String NOWHERE = "";
-
-    /**
-     * An encoded value.
-     *
-     * @param value the value and its metadata
-     * @param parts both as they are stored
-     */
-    record Encoded<V>(Decoded<V> value, List<byte[]> parts, Duration ttl) {}
 
     CacheStore store(String key) {
         return new CacheStore(
@@ -187,98 +175,6 @@ record CacheSnapshot<T>(
                 && (metadata.tags() == null || tagging.log().accepts(store.valueKey(), metadata.tags()));
     }
 
-    /**
-     * Encodes a value; null if the policy does not allow to store it, or it would not come back whole.
-     *
-     * @param version    of the cache before the load
-     * @param loadMillis duration of the load
-     * @throws IllegalArgumentException if it cannot be written as JSON
-     */
-    Encoded<T> encode(String key, T value, CacheVersion version, int loadMillis) {
-        return isUnwanted(value) ? null : encode(key, value, version, loadMillis, ttl(value));
-    }
-
-    private boolean isUnwanted(T value) {
-        if (codec.isAbsence(value) && policy.negativeTtl() == null) {
-            return true;
-        }
-        if (policy.overBudget() != null) {
-            meters.count(Event.OVER_BUDGET);
-            return true;
-        }
-        return false;
-    }
-
-    /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
-    Encoded<T> encodeLoaded(String key, T value, CacheVersion version, int loadMillis, Duration atMost) {
-        if (isUnwanted(value)) {
-            return null;
-        }
-        Duration ttl = ttl(value);
-        try {
-            return encode(key, value, version, loadMillis, ttl.compareTo(atMost) <= 0 ? ttl : atMost);
-        } catch (IllegalArgumentException e) {
-            meters.notCached(Event.UNSTORABLE, JsonFailures.describe(value, e.getCause()));
-            return null;
-        }
-    }
-
-    /** As {@link #encode(String, Object, CacheVersion, int)}, with a given ttl. */
-    Encoded<T> encode(String key, T value, CacheVersion version, int loadMillis, Duration ttl) {
-        if (policy.suspended()) {
-            return null;
-        }
-        boolean marker = value instanceof CacheSteps.Marker && tagging.isEnabled();
-        EntryTags tags;
-        try {
-            tags = marker ? null : tagging.of(key, value, codec.tags(value), version);
-        } catch (IllegalArgumentException e) {
-            meters.notCached(Event.UNSTORABLE, e.getMessage());
-            return null;
-        }
-        long generation = marker ? generations.currentWithoutTags() : version.generation();
-        boolean early = !codec.isAbsence(value) && EarlyRefresh.isWanted(policy);
-        // A near cache must know when the value expires.
-        boolean timed = early || near != null;
-        EntryMetadata metadata = new EntryMetadata(
-                generation, timed ? clock.millis() + ttl.toMillis() : 0, early ? loadMillis : 0, tags);
-        try {
-            List<byte[]> parts = TaggedFormat.encode(codec, value, metadata, policy.storage());
-            if (parts == null) {
-                return null;
-            }
-            if (!codec.isAbsence(value)
-                    && size(parts) - (timed || tags != null ? EntryMetadata.LENGTH : 0) - TaggedFormat.length(tags)
-                            > policy.usualMaxValueSize()) {
-                meters.count(Event.TOO_LARGE);
-                return null;
-            }
-            return new Encoded<>(new Decoded<>(value, metadata), parts, ttl);
-        } catch (NotWholeException e) {
-            meters.notCached(Event.UNSTORABLE, e.getMessage());
-            return null;
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "cache \"" + name + "\" cannot serialize a value of this type as JSON: " + e.getMessage(), e);
-        }
-    }
-
-    static long size(List<byte[]> parts) {
-        return parts.stream().mapToLong(part -> part.length).sum();
-    }
-
-    /** The ttl of a value, with jitter so that values stored together do not expire together. */
-    Duration ttl(T value) {
-        long full = (codec.isAbsence(value) ? policy.negativeTtl() : policy.ttl()).toMillis();
-        long now = clock.millis();
-        if (now < settledAt) {
-            full = Math.min(full, settledAt - now);
-        }
-        double share =
-                policy.ttlJitterPercent() / 100.0 * ThreadLocalRandom.current().nextDouble();
-        return Duration.ofMillis(Math.max(1, Math.round(full * (1 - share))));
-    }
-
     void failIfConfigured(RedisUnavailableException e) {
         if (policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail) {
             throw e;
@@ -366,7 +262,7 @@ record CacheSnapshot<T>(
     }
 
     /** Puts a value that was just stored into the near cache. */
-    void keepNear(String key, NearCache.Mark mark, Encoded<T> stored) {
+    void keepNear(String key, NearCache.Mark mark, EncodedEntry<T> stored) {
         if (near != null) {
             near.put(key, mark, stored.value(), stored.ttl());
         }

@@ -213,7 +213,7 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
      *
      * @param encoded null: nothing is to be cached
      */
-    void unblockLoads(String writer, CacheSnapshot.Encoded<?> encoded) {
+    void unblockLoads(String writer, EncodedEntry<?> encoded) {
         List<byte[]> arguments = new ArrayList<>(List.of(
                 bytes(writer), bytes(encoded == null ? 0 : encoded.ttl().toMillis()), bytes(channel), bytes(message)));
         if (encoded != null) {

@@ -63,7 +63,7 @@ public final class ExclusiveEntry {
         if (diverted.getAsBoolean()) {
             return true;
         }
-        CacheSnapshot.Encoded<LabeledEntry> encoded = snapshot.encode(key, entry, snapshot.version(), 0);
+        EncodedEntry<LabeledEntry> encoded = EntryEncoder.encode(snapshot, key, entry, snapshot.version(), 0);
         try {
             return encoded == null || load.store().storeUnderLease(load.owner(), encoded.parts(), encoded.ttl());
         } catch (RedisUnavailableException e) {

@@ -130,7 +130,7 @@ record LeasedLoad<T>(
      * @return whether the value is stored; not if the lease has expired or Redis is unavailable
      */
     boolean store(T value, int loadMillis, Duration atMost) {
-        CacheSnapshot.Encoded<T> encoded = item(value, loadMillis, atMost);
+        EncodedEntry<T> encoded = item(value, loadMillis, atMost);
         try {
             return stored(
                     encoded,
@@ -150,7 +150,7 @@ record LeasedLoad<T>(
      * @param held    whether the lease was still held
      * @return whether the value is stored
      */
-    boolean stored(CacheSnapshot.Encoded<T> encoded, boolean held) {
+    boolean stored(EncodedEntry<T> encoded, boolean held) {
         if (encoded == null) {
             if (held) {
                 snapshot.invalidateNear(key);
@@ -170,8 +170,8 @@ record LeasedLoad<T>(
     }
 
     /** What is stored of a loaded value; null: nothing. */
-    CacheSnapshot.Encoded<T> item(T value, int loadMillis, Duration atMost) {
-        return snapshot.encodeLoaded(key, value, version, loadMillis, atMost);
+    EncodedEntry<T> item(T value, int loadMillis, Duration atMost) {
+        return EntryEncoder.encodeLoaded(snapshot, key, value, version, loadMillis, atMost);
     }
 
     void release() {

@@ -181,8 +181,8 @@ public final class PolicyCache<T> implements Cache<T> {
         if (snapshot == null) {
             return false;
         }
-        CacheSnapshot.Encoded<T> encoded =
-                snapshot.encode(key, value, snapshot.latestVersion(), meters.lastLoadMillis());
+        EncodedEntry<T> encoded =
+                EntryEncoder.encode(snapshot, key, value, snapshot.latestVersion(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
         boolean done = snapshot.change(
                 "store a value",

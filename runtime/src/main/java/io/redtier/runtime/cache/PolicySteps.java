@@ -226,7 +226,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private static <T> boolean put(
             CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
         CacheKeys.check(snapshot.name(), key);
-        CacheSnapshot.Encoded<T> encoded = snapshot.encode(key, value, version, 0, kept);
+        EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
         return encoded != null
                 && changed(
                         snapshot, "store a value", () -> snapshot.store(key).put(encoded.parts(), encoded.ttl()), key);

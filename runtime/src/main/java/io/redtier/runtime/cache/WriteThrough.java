@@ -26,9 +26,13 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
     /** Returns whether the cache surely holds no older value. */
     boolean writeBy(CacheWriter<? super T> writer) {
         // First, so that nothing has happened if the value cannot be encoded.
-        CacheSnapshot.Encoded<T> encoded = snapshot.policy().invalidation() == Invalidation.Update
-                ? snapshot.encode(
-                        key, value, snapshot.latestVersion(), snapshot.meters().lastLoadMillis())
+        EncodedEntry<T> encoded = snapshot.policy().invalidation() == Invalidation.Update
+                ? EntryEncoder.encode(
+                        snapshot,
+                        key,
+                        value,
+                        snapshot.latestVersion(),
+                        snapshot.meters().lastLoadMillis())
                 : null;
         LoadBlock block = new LoadBlock(snapshot.store(key), snapshot.lease());
         boolean written = false;
@@ -56,7 +60,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
         }
     }
 
-    private boolean end(LoadBlock block, CacheSnapshot.Encoded<T> encoded) {
+    private boolean end(LoadBlock block, EncodedEntry<T> encoded) {
         try {
             block.end(encoded);
             return true;
@@ -120,7 +124,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
         }
 
         /** @param encoded cached if nothing else has changed the entry meanwhile; null: nothing is cached */
-        synchronized void end(CacheSnapshot.Encoded<?> encoded) {
+        synchronized void end(EncodedEntry<?> encoded) {
             ended = true;
             if (renewal != null) {
                 renewal.cancel(false);

@@ -1,0 +1,117 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.json.JsonFailures;
+import io.redtier.runtime.json.NotWholeException;
+import io.redtier.runtime.tag.EntryTags;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Decides whether a cache stores a value and for how long, and encodes the value with its metadata. */
+final class EntryEncoder {
+
+    private EntryEncoder() {}
+
+    /**
+     * Encodes a value; null if the policy does not allow to store it, or it would not come back whole.
+     *
+     * @param version    of the cache before the load
+     * @param loadMillis duration of the load
+     * @throws IllegalArgumentException if it cannot be written as JSON
+     */
+    static <T> EncodedEntry<T> encode(
+            CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis) {
+        return isUnwanted(cache, value) ? null : encode(cache, key, value, version, loadMillis, ttl(cache, value));
+    }
+
+    private static <T> boolean isUnwanted(CacheSnapshot<T> cache, T value) {
+        if (cache.codec().isAbsence(value) && cache.policy().negativeTtl() == null) {
+            return true;
+        }
+        if (cache.policy().overBudget() != null) {
+            cache.meters().count(Event.OVER_BUDGET);
+            return true;
+        }
+        return false;
+    }
+
+    /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
+    static <T> EncodedEntry<T> encodeLoaded(
+            CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration atMost) {
+        if (isUnwanted(cache, value)) {
+            return null;
+        }
+        Duration ttl = ttl(cache, value);
+        try {
+            return encode(cache, key, value, version, loadMillis, ttl.compareTo(atMost) <= 0 ? ttl : atMost);
+        } catch (IllegalArgumentException e) {
+            cache.meters().notCached(Event.UNSTORABLE, JsonFailures.describe(value, e.getCause()));
+            return null;
+        }
+    }
+
+    /** As {@link #encode(CacheSnapshot, String, Object, CacheVersion, int)}, with a given ttl. */
+    static <T> EncodedEntry<T> encode(
+            CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration ttl) {
+        if (cache.policy().suspended()) {
+            return null;
+        }
+        boolean marker = value instanceof CacheSteps.Marker && cache.tagging().isEnabled();
+        EntryTags tags;
+        try {
+            tags = marker ? null : cache.tagging().of(key, value, cache.codec().tags(value), version);
+        } catch (IllegalArgumentException e) {
+            cache.meters().notCached(Event.UNSTORABLE, e.getMessage());
+            return null;
+        }
+        long generation = marker ? cache.generations().currentWithoutTags() : version.generation();
+        boolean early = !cache.codec().isAbsence(value) && EarlyRefresh.isWanted(cache.policy());
+        // A near cache must know when the value expires.
+        boolean timed = early || cache.near() != null;
+        EntryMetadata metadata = new EntryMetadata(
+                generation, timed ? cache.clock().millis() + ttl.toMillis() : 0, early ? loadMillis : 0, tags);
+        try {
+            List<byte[]> parts = TaggedFormat.encode(
+                    cache.codec(), value, metadata, cache.policy().storage());
+            if (parts == null) {
+                return null;
+            }
+            if (!cache.codec().isAbsence(value)
+                    && EncodedEntry.size(parts)
+                                    - (timed || tags != null ? EntryMetadata.LENGTH : 0)
+                                    - TaggedFormat.length(tags)
+                            > cache.policy().usualMaxValueSize()) {
+                cache.meters().count(Event.TOO_LARGE);
+                return null;
+            }
+            return new EncodedEntry<>(new Decoded<>(value, metadata), parts, ttl);
+        } catch (NotWholeException e) {
+            cache.meters().notCached(Event.UNSTORABLE, e.getMessage());
+            return null;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "cache \"" + cache.name() + "\" cannot serialize a value of this type as JSON: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** The ttl of a value, with jitter so that values stored together do not expire together. */
+    private static <T> Duration ttl(CacheSnapshot<T> cache, T value) {
+        long full = (cache.codec().isAbsence(value)
+                        ? cache.policy().negativeTtl()
+                        : cache.policy().ttl())
+                .toMillis();
+        long now = cache.clock().millis();
+        if (now < cache.settledAt()) {
+            full = Math.min(full, cache.settledAt() - now);
+        }
+        double share = cache.policy().ttlJitterPercent()
+                / 100.0
+                * ThreadLocalRandom.current().nextDouble();
+        return Duration.ofMillis(Math.max(1, Math.round(full * (1 - share))));
+    }
+}
