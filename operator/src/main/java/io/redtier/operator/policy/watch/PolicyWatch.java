@@ -6,19 +6,15 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.externalredis.ExternalRedis;
-import io.redtier.crds.policy.CachePolicy;
-import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.externalredis.ExternalAccess;
 import io.redtier.operator.namespaces.WatchedNamespaces;
-import io.redtier.operator.policy.jwt.ResolvedJwt;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.KeyPrefixOwnership;
-import io.redtier.operator.policy.rules.NamespaceQuota;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyIndex;
@@ -30,7 +26,6 @@ import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +44,7 @@ public class PolicyWatch {
     private final KubernetesClient client;
     private final PolicySettings settings;
     private final PolicyIndex book = new PolicyIndex();
-    private final PolicyIndexer indexer;
+    private final WatchedPolicies policyObjects;
     private final KeyPrefixOwnership keyPrefixOwnership = new KeyPrefixOwnership();
     private final RecentResults recentResults = new RecentResults();
     private final AffectedPolicies affectedPolicies = new AffectedPolicies(book, recentResults);
@@ -61,8 +56,6 @@ public class PolicyWatch {
 
     private volatile boolean complete;
     private Informers informers;
-    private WatchedObjects<CachePolicy> cachePolicies;
-    private WatchedObjects<RateLimitPolicy> limitPolicies;
     private WatchedClusters clusters;
     private WatchedObjects<ConfigMap> publishedObjects;
     private WatchedObjects<Secret> ownSecrets;
@@ -73,8 +66,6 @@ public class PolicyWatch {
     private final WatchScope scope;
     private final NamespaceLabels namespaceLabels;
     private final Installation installation;
-    private volatile BiConsumer<HasMetadata, Boolean> policyListener = (policy, gone) -> {};
-    private volatile BiConsumer<HasMetadata, Boolean> policyMetrics = (policy, gone) -> {};
 
     public PolicyWatch(KubernetesClient client, PolicySettings settings, OperatorConfig operator) {
         this(client, settings, new WatchedNamespaces(operator));
@@ -92,10 +83,10 @@ public class PolicyWatch {
         this.selectedPods = new SelectedPods(client, affectedPolicies::tell, this::isSelected);
         this.routes = new WatchedRoutes(client, scope, settings, affectedPolicies::tell);
         this.serviceObjects = new ServiceObjects(client, scope, affectedPolicies::publishedChanged);
-        this.indexer = new PolicyIndexer(
+        this.policyObjects = new WatchedPolicies(
                 book,
-                new NamespaceQuota(settings.namespacePolicies(), settings.namespaceBytes()),
-                this::object,
+                settings,
+                affectedPolicies,
                 selectedPods::release,
                 (namespace, name) -> clusters.allowedSecret(namespace, name));
         this.configMaps = new ReadAfterWriteCache<>(client, (namespace, name) -> publishedObjects.get(namespace, name));
@@ -107,12 +98,12 @@ public class PolicyWatch {
      * is known.
      */
     public void onPolicy(BiConsumer<HasMetadata, Boolean> listener) {
-        policyListener = listener;
+        policyObjects.onPolicy(listener);
     }
 
     /** Names who shows the problems of policies; told as {@link #onPolicy} says. */
     public void onProblem(BiConsumer<HasMetadata, Boolean> metrics) {
-        policyMetrics = metrics;
+        policyObjects.onProblem(metrics);
     }
 
     /** Names who is told that a policy of {@code kind} should be looked at again; called from the watching threads. */
@@ -131,14 +122,9 @@ public class PolicyWatch {
         }
         Informers added = new Informers(settings.startTimeout());
         // Asks the API server, which may not answer: then the next one who starts begins anew.
-        clusters = new WatchedClusters(added, client, scope, affectedPolicies, this::keysChanged);
+        clusters = new WatchedClusters(added, client, scope, affectedPolicies, policyObjects::keysChanged);
         informers = added;
-        cachePolicies = informers.add(
-                scope.all(client.resources(CachePolicy.class)),
-                (before, after) -> policyChanged(PolicyKind.CACHE, before, after));
-        limitPolicies = informers.add(
-                scope.all(client.resources(RateLimitPolicy.class)),
-                (before, after) -> policyChanged(PolicyKind.RATE_LIMIT, before, after));
+        policyObjects.addTo(informers, client, scope);
         namespaceLabels.addTo(
                 informers,
                 name -> affectedPolicies.tell(book.ofNamespace(name).stream().map(Policy::id)));
@@ -169,7 +155,7 @@ public class PolicyWatch {
             stop();
             throw e;
         }
-        fillIndex();
+        policyObjects.fillIndex();
         published()
                 // Those without a policy, too: their instances use the keys until the document is withdrawn.
                 .forEach(workload -> keyPrefixOwnership.recall(
@@ -189,28 +175,6 @@ public class PolicyWatch {
     /** Whether it watches, and all objects are known. */
     public boolean isComplete() {
         return complete;
-    }
-
-    /** Handlers run some time after the stores are filled; the index must be complete before anyone reads it. */
-    private void fillIndex() {
-        Set<PolicyId> known = new HashSet<>(book.ids());
-        cachePolicies.all().forEach(policy -> known.add(id(PolicyKind.CACHE, policy)));
-        limitPolicies.all().forEach(policy -> known.add(id(PolicyKind.RATE_LIMIT, policy)));
-        known.forEach(indexer::update);
-    }
-
-    private void policyChanged(PolicyKind kind, HasMetadata before, HasMetadata after) {
-        HasMetadata last = after == null ? before : after;
-        affectedPolicies.tell(indexer.update(id(kind, last)));
-        policyListener.accept(last, after == null);
-        policyMetrics.accept(last, after == null);
-    }
-
-    private void keysChanged(Secret secret) {
-        limitPolicies
-                .all()
-                .filter(policy -> ResolvedJwt.references(policy, secret))
-                .forEach(policy -> affectedPolicies.tell(indexer.update(id(PolicyKind.RATE_LIMIT, policy))));
     }
 
     /** The workloads that have something published, and no policy any more. */
@@ -342,18 +306,11 @@ public class PolicyWatch {
 
     /** A policy object as last seen; null if there is none. */
     public HasMetadata object(PolicyId id) {
-        return id.kind() == PolicyKind.CACHE
-                ? cachePolicies.get(id.namespace(), id.name())
-                : limitPolicies.get(id.namespace(), id.name());
+        return policyObjects.get(id);
     }
 
     /** The workloads for whose document a policy was an owner when it was published last. */
     public List<Workload> publishedWith(Policy policy) {
         return publishedMaps.workloads(policy);
-    }
-
-    private static PolicyId id(PolicyKind kind, HasMetadata object) {
-        return new PolicyId(
-                kind, object.getMetadata().getNamespace(), object.getMetadata().getName());
     }
 }

@@ -1,0 +1,101 @@
+package io.redtier.operator.policy.watch;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.policy.jwt.ResolvedJwt;
+import io.redtier.operator.policy.model.PolicySettings;
+import io.redtier.operator.policy.rules.NamespaceQuota;
+import io.redtier.operator.policy.rules.PolicyId;
+import io.redtier.operator.policy.rules.PolicyIndex;
+import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.watch.Informers.WatchedObjects;
+import io.redtier.runtime.document.Workload;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+/** Watches CachePolicies and RateLimitPolicies, and passes their changes to the index and the listeners. Thread-safe. */
+final class WatchedPolicies {
+
+    private final PolicyIndex book;
+    private final PolicyIndexer indexer;
+    private final AffectedPolicies affectedPolicies;
+    private WatchedObjects<CachePolicy> cachePolicies;
+    private WatchedObjects<RateLimitPolicy> limitPolicies;
+    private volatile BiConsumer<HasMetadata, Boolean> policyListener = (policy, gone) -> {};
+    private volatile BiConsumer<HasMetadata, Boolean> policyMetrics = (policy, gone) -> {};
+
+    /** See {@link PolicyIndexer} for {@code release} and {@code secrets}. */
+    WatchedPolicies(
+            PolicyIndex book,
+            PolicySettings settings,
+            AffectedPolicies affectedPolicies,
+            BiConsumer<Workload, LabelSelector> release,
+            BiFunction<String, String, Secret> secrets) {
+        this.book = book;
+        this.affectedPolicies = affectedPolicies;
+        this.indexer = new PolicyIndexer(
+                book,
+                new NamespaceQuota(settings.namespacePolicies(), settings.namespaceBytes()),
+                this::get,
+                release,
+                secrets);
+    }
+
+    void onPolicy(BiConsumer<HasMetadata, Boolean> listener) {
+        policyListener = listener;
+    }
+
+    void onProblem(BiConsumer<HasMetadata, Boolean> metrics) {
+        policyMetrics = metrics;
+    }
+
+    void addTo(Informers informers, KubernetesClient client, WatchScope scope) {
+        cachePolicies = informers.add(
+                scope.all(client.resources(CachePolicy.class)),
+                (before, after) -> policyChanged(PolicyKind.CACHE, before, after));
+        limitPolicies = informers.add(
+                scope.all(client.resources(RateLimitPolicy.class)),
+                (before, after) -> policyChanged(PolicyKind.RATE_LIMIT, before, after));
+    }
+
+    /** Returns a policy object as last seen, or null if there is none. */
+    HasMetadata get(PolicyId id) {
+        return id.kind() == PolicyKind.CACHE
+                ? cachePolicies.get(id.namespace(), id.name())
+                : limitPolicies.get(id.namespace(), id.name());
+    }
+
+    /** Handlers run some time after the stores are filled; the index must be complete before anyone reads it. */
+    void fillIndex() {
+        Set<PolicyId> known = new HashSet<>(book.ids());
+        cachePolicies.all().forEach(policy -> known.add(id(PolicyKind.CACHE, policy)));
+        limitPolicies.all().forEach(policy -> known.add(id(PolicyKind.RATE_LIMIT, policy)));
+        known.forEach(indexer::update);
+    }
+
+    private void policyChanged(PolicyKind kind, HasMetadata before, HasMetadata after) {
+        HasMetadata last = after == null ? before : after;
+        affectedPolicies.tell(indexer.update(id(kind, last)));
+        policyListener.accept(last, after == null);
+        policyMetrics.accept(last, after == null);
+    }
+
+    /** Indexes the policies again whose token issuers take their keys from this Secret. */
+    void keysChanged(Secret secret) {
+        limitPolicies
+                .all()
+                .filter(policy -> ResolvedJwt.references(policy, secret))
+                .forEach(policy -> affectedPolicies.tell(indexer.update(id(PolicyKind.RATE_LIMIT, policy))));
+    }
+
+    private static PolicyId id(PolicyKind kind, HasMetadata object) {
+        return new PolicyId(
+                kind, object.getMetadata().getNamespace(), object.getMetadata().getName());
+    }
+}
