@@ -7,6 +7,7 @@ import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.OverBudget;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Documents;
@@ -54,7 +55,7 @@ class OverBudgetCacheIT {
     /** Versions before 0.3.0 read only the lowered size. */
     @Test
     void theLoweredSizeAloneHasTheSameEffect() {
-        assertThat(entry(HOUR).withOverBudget(true).storage().maxValueSize()).isEqualTo(1);
+        assertThat(OverBudget.mark(entry(HOUR), true).storage().maxValueSize()).isEqualTo(1);
         try (Redtier over = Instances.withProducts(REDIS.server(), HOUR + ", \"storage\": {\"maxValueSize\": \"1\"}")) {
             assertStoresNothing(over, HOUR);
         }
@@ -126,7 +127,7 @@ class OverBudgetCacheIT {
 
     private static Redtier overBudget(String fields) {
         PolicyDocument document = Documents.products(
-                Documents.standalone(REDIS.server().address()), entry(fields).withOverBudget(true));
+                Documents.standalone(REDIS.server().address()), OverBudget.mark(entry(fields), true));
         Redtier redtier = Instances.patient()
                 .document(PolicyDocuments.read(PolicyDocuments.write(document)))
                 .build();

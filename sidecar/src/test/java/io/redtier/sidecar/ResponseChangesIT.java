@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.OverBudget;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -50,7 +51,7 @@ class ResponseChangesIT {
         origin.answer(
                 "/c/budget", request -> request.response().end(request.method().name()));
         world.hit("/c/budget?old");
-        CacheEntry over = cache("/c/**").withOverBudget(true);
+        CacheEntry over = OverBudget.mark(cache("/c/**"), true);
         try {
             world.change("pages", over);
             assertThat(status(world.get("/c/budget?old"))).startsWith("redtier; hit");

@@ -55,7 +55,7 @@ final class CacheDecoder {
                 node.bool("suspended", false),
                 node.has("tags") ? tags(node) : null,
                 node.has("overBudget")
-                        ? new CacheEntry.OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
+                        ? new OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
                         : null);
     }
 

@@ -223,57 +223,9 @@ public record CacheEntry(
                 overBudget);
     }
 
-    /**
-     * Returns the same cache while its namespace exceeds its memory budget, or after that.
-     *
-     * <p>Versions before 0.3.0 do not know {@code overBudget}, so {@code storage.maxValueSize} is lowered too. It stays
-     * with write-behind, where it would reject changes.
-     */
-    public CacheEntry withOverBudget(boolean exceeded) {
-        if (!exceeded && overBudget == null) {
-            return this;
-        }
-        long usual = usualMaxValueSize();
-        long lowered = http == null ? 1 : Math.min(usual, OverBudget.PATH_VERSION_BYTES);
-        boolean lower = exceeded && strategy != Strategy.WriteBehind;
-        return new CacheEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                strategy,
-                ttl,
-                ttlJitterPercent,
-                negativeTtl,
-                refreshAhead,
-                stampedeProtection,
-                new Storage(storage.format(), lower ? lowered : usual, storage.compressAbove()),
-                nearCache,
-                readFrom,
-                onRedisFailure,
-                invalidation,
-                warmUp,
-                writeBehind,
-                http,
-                suspended,
-                tags,
-                exceeded ? new OverBudget(usual) : null);
-    }
-
     /** Returns the {@code storage.maxValueSize} of the policy, also while the namespace exceeds its memory budget. */
     public long usualMaxValueSize() {
         return overBudget == null ? storage.maxValueSize() : overBudget.maxValueSize();
-    }
-
-    /**
-     * Marks a cache that stores no new values. Cached values are still served, and writes still invalidate them.
-     *
-     * @param maxValueSize the {@code storage.maxValueSize} of the policy
-     */
-    public record OverBudget(
-            @JsonSerialize(using = Sizes.Serializer.class) long maxValueSize) {
-
-        /** The sidecar invalidates responses by storing a version of their path. No response is this small. */
-        private static final long PATH_VERSION_BYTES = 192;
     }
 
     /** Returns whether values can carry tags. */

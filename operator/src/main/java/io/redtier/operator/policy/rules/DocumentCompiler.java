@@ -7,6 +7,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
+import io.redtier.runtime.document.OverBudget;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.QueueEntry;
@@ -176,7 +177,7 @@ public final class DocumentCompiler {
         Map<String, ClusterEntry> clusters = new TreeMap<>();
         part.clusters().forEach(name -> clusters.put(name, known.get(name)));
         Map<String, CacheEntry> caches = new HashMap<>(part.caches());
-        caches.replaceAll((name, cache) -> cache.withOverBudget(isOverBudget(cache, inputs)));
+        caches.replaceAll((name, cache) -> OverBudget.mark(cache, isOverBudget(cache, inputs)));
         return PolicyDocument.of(inputs.workload(), clusters, caches, part.locks(), part.limits())
                 .withQueues(part.queues());
     }
