@@ -506,6 +506,10 @@ spec:
                       maxLength: 28
                       pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                       type: string
+                      x-kubernetes-validations:
+                      - message: use a duration of at least 3s, such as 15s or 1m
+                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                          >= duration('3s')
                     overrides:
                       description: A plan or a rate for named subjects, at most 10000
                         in total. An override takes precedence over the plan of a

@@ -128,6 +128,9 @@ public class LimitSpec {
             "How long a permit of a Concurrency limit lasts without renewal. Instances renew the permits of running requests, so this is the time after which the permits of a killed pod return. At least 3s. Default: 15s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
+    @ValidationRule(
+            value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('3s')",
+            message = "use a duration of at least 3s, such as 15s or 1m")
     private String lease;
 
     @JsonPropertyDescription(

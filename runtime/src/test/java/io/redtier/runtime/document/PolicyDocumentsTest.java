@@ -142,7 +142,7 @@ class PolicyDocumentsTest {
         /limits/per-user/rate/limit | 9000000000 | limits.per-user.rate.limit: 9000000000 is too large for window 1m; use at most 75059993
         /limits/per-user/rate/queueSize | 5 | limits.per-user.rate.queueSize: 5 applies only to algorithm LeakyBucket; remove it or change the algorithm
         /limits/per-user/cost | 101 | limits.per-user.cost: 101 exceeds the capacity of the limit; use at most 100 or increase rate.burst
-        /limits/per-user/algorithm | null | limits.per-user.algorithm: is missing; set one of [FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket, LeakyBucket]
+        /limits/per-user/algorithm | null | limits.per-user.algorithm: is missing; set one of [FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket, LeakyBucket, CalendarWindow, Concurrency]
         /limits/per-user/key | [] | limits.per-user.key: is empty; list at least one entry, such as [{"from": "ClientIp"}]
         /limits/per-user/key | [{"from": "Header"}] | limits.per-user.key[0].name: is missing; set a string such as "X-User-Id"
         /limits/per-user/when/paths | ["api"] | limits.per-user.when.paths[0]: "api" is not a valid path; a path must start with '/'

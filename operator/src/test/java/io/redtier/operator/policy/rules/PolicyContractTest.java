@@ -55,7 +55,7 @@ class PolicyContractTest {
             Map.entry("limits/cost", LARGER),
             Map.entry("caches/storage/maxValueSize", "released documents may have less than 64 bytes"));
 
-    private static final List<String> DURATIONS = List.of("0s", "1ms", "99ms", "100ms", "999ms", "1s");
+    private static final List<String> DURATIONS = List.of("0s", "1ms", "99ms", "100ms", "999ms", "1s", "3s");
     private static final List<String> SIZES = List.of("0", "1", "63", "64");
     private static final List<String> SECTIONS = List.of("caches", "locks", "queues", "limits");
     private static final JsonNode PUBLISHED =
@@ -114,6 +114,7 @@ class PolicyContractTest {
                 response: {status: 429}
               bucket: {algorithm: TokenBucket, rate: {limit: 1, window: 1s, burst: 1}, key: [{from: ClientIp}]}
               queue: {algorithm: LeakyBucket, rate: {limit: 1, window: 1s, queueSize: 1}, key: [{from: ClientIp}]}
+              permits: {algorithm: Concurrency, rate: {limit: 1}, lease: 3s, key: [{from: ClientIp}]}
             """);
 
     @Test
