@@ -10,11 +10,14 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
+import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.TaggedCaches;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -45,12 +48,13 @@ class FailoverIT {
             List<String> addresses =
                     sentinels.stream().map(RedisServers.Server::address).toList();
             var limits = Map.of("l", limit("l", Algorithm.FixedWindow, new Rate(1000, Duration.ofDays(1), null)));
+            PolicyDocument document = withTaggedCache(document(sentinel(addresses), limits));
             SimpleMeterRegistry meters = new SimpleMeterRegistry();
             try (Redtier redtier = Instances.patient()
                     .bindingDirectory(binding)
                     .retryFor(Duration.ofMinutes(1))
                     .meterRegistry(meters)
-                    .document(fromReplicas(document(sentinel(addresses), limits)))
+                    .document(fromReplicas(document))
                     .build()) {
                 Cache<String> products = redtier.cache("products", String.class);
                 Instances.awaitConnected(redtier);
@@ -59,6 +63,10 @@ class FailoverIT {
                 LockHandle held = redtier.lock("payment").acquire("held");
                 AtomicBoolean lost = new AtomicBoolean();
                 held.onLost(() -> lost.set(true));
+                for (String key : List.of("before", "between", "after", "kept")) {
+                    assertThat(lists(redtier).put(key, "old")).isTrue();
+                }
+                assertThat(lists(redtier).invalidateTags("before")).isTrue();
                 awaitReplicated(primary);
                 await("the replica answers reads")
                         .atMost(60, TimeUnit.SECONDS)
@@ -107,6 +115,8 @@ class FailoverIT {
                                         .anyMatch(node -> "ok".equals(node.get("master-link-status")));
                             }
                         });
+                await().atMost(60, TimeUnit.SECONDS).until(() -> lists(redtier).invalidateTags("between"));
+                awaitReplicated(replica);
                 replica.kill();
                 await("the former primary is promoted")
                         .atMost(90, TimeUnit.SECONDS)
@@ -121,12 +131,43 @@ class FailoverIT {
                 try (LockHandle handle = redtier.lock("payment").acquire("7")) {
                     assertThat(handle.isHeld()).isTrue();
                 }
+
+                await().atMost(60, TimeUnit.SECONDS).until(() -> lists(redtier).invalidateTags("after"));
+                // A new instance knows only the invalidations that the new primary has.
+                try (Redtier started = Instances.patient()
+                        .bindingDirectory(binding)
+                        .document(document)
+                        .build()) {
+                    Instances.awaitConnected(started);
+                    assertThat(lists(started).get("kept", key -> "new").value()).isEqualTo("old");
+                    for (String invalidated : List.of("before", "between", "after")) {
+                        assertThat(lists(started).get(invalidated, key -> "new"))
+                                .as(invalidated)
+                                .isEqualTo(new Lookup<>("new", Lookup.Source.LOADED));
+                    }
+                }
             }
             await("nothing goes on to ask the sentinels")
                     .atMost(60, TimeUnit.SECONDS)
                     .until(() -> Thread.getAllStackTraces().keySet().stream()
                             .noneMatch(thread -> thread.getName().contains("SentinelListener")));
         }
+    }
+
+    private static PolicyDocument withTaggedCache(PolicyDocument document) {
+        var caches = new HashMap<>(document.caches());
+        caches.put(
+                "lists",
+                TaggedCaches.document(List.of("127.0.0.1:1"), TaggedCaches.TAGS)
+                        .caches()
+                        .get("lists"));
+        return PolicyDocument.of(document.workload(), document.clusters(), caches, document.locks(), document.limits())
+                .withGeneration(1);
+    }
+
+    /** Each value has its key as its tag. */
+    private static Cache<String> lists(Redtier redtier) {
+        return redtier.cache("lists", String.class).taggedBy((key, value) -> List.of(key));
     }
 
     private static void awaitWritable(Redtier redtier) {

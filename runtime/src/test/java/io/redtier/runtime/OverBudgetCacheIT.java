@@ -16,6 +16,7 @@ import io.redtier.runtime.testing.OneRedis;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,6 +106,53 @@ class OverBudgetCacheIT {
     }
 
     @Test
+    void aValueIsNotRefreshedAheadAndStaysCached() {
+        String fields = HOUR + ", \"strategy\": \"RefreshAhead\", \"refreshAhead\": {\"threshold\": \"30m\"}";
+        try (Redtier over = overBudget(fields);
+                Redtier other = Instances.withProducts(
+                        REDIS.server(), fields.replace("1h", "10m").replace("30m", "1m"))) {
+            other.cache("products", Integer.class).put("42", 10);
+            Cache<Integer> cache = over.cache("products", Integer.class);
+            await().during(Duration.ofMillis(500))
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> cache.get("42", this::load).equals(new Lookup<>(10, Source.HIT)));
+            assertThat(origin).hasValue(100);
+        }
+    }
+
+    @Test
+    void locksLimitsAndQueuesContinue() {
+        PolicyDocument document = PolicyDocument.of(
+                        Documents.WORKLOAD,
+                        Map.of(
+                                Documents.CLUSTER,
+                                Documents.standalone(REDIS.server().address())),
+                        Map.of("products", OverBudget.mark(entry(HOUR), true)),
+                        Map.of("payment", Documents.lock(Duration.ofMinutes(5), Duration.ZERO, true)),
+                        Documents.limits("{'api': {'algorithm': 'FixedWindow', 'rate': {'limit': 1, 'window': '1h'}}}"))
+                .withQueues(Map.of("mail", Documents.queue(1, Duration.ofMinutes(5))))
+                .withGeneration(1);
+        try (Redtier over = instance(document);
+                Redtier other = instance(document)) {
+            assertThat(over.cache("products", Integer.class).put("42", 10)).isFalse();
+
+            try (LockHandle held = over.lock("payment").acquire("order")) {
+                assertThat(held.isHeld()).isTrue();
+                assertThat(other.lock("payment").tryAcquire("order")).isEmpty();
+            }
+            other.lock("payment").tryAcquire("order").orElseThrow().close();
+
+            assertThat(over.limiter().check("api", "ann", 1).allowed()).isTrue();
+            assertThat(other.limiter().check("api", "ann", 1).allowed()).isFalse();
+
+            Set<String> done = ConcurrentHashMap.newKeySet();
+            over.queue("mail", String.class).add("welcome");
+            other.queue("mail", String.class).work(job -> done.add(job.payload()));
+            await().atMost(Duration.ofMinutes(1)).until(() -> done.contains("welcome"));
+        }
+    }
+
+    @Test
     void theReportNamesAHotKeyThatIsNeverStored() {
         try (Redtier over = overBudget(HOUR);
                 Jedis redis = new Jedis(HostAndPort.from(REDIS.server().address()))) {
@@ -126,8 +174,11 @@ class OverBudgetCacheIT {
     }
 
     private static Redtier overBudget(String fields) {
-        PolicyDocument document = Documents.products(
-                Documents.standalone(REDIS.server().address()), OverBudget.mark(entry(fields), true));
+        return instance(Documents.products(
+                Documents.standalone(REDIS.server().address()), OverBudget.mark(entry(fields), true)));
+    }
+
+    private static Redtier instance(PolicyDocument document) {
         Redtier redtier = Instances.patient()
                 .document(PolicyDocuments.read(PolicyDocuments.write(document)))
                 .build();

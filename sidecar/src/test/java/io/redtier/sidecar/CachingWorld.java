@@ -111,7 +111,7 @@ final class CachingWorld implements AutoCloseable {
                 .withHttp(new HttpCaching(List.of("GET", "HEAD"), List.of(paths), List.of(vary)));
     }
 
-    private PolicyDocument document() {
+    PolicyDocument document() {
         return PolicyDocument.of(
                         WORKLOAD,
                         Map.of(

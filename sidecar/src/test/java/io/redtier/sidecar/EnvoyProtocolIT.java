@@ -59,14 +59,14 @@ class EnvoyProtocolIT {
         world.close();
     }
 
-    private static ManagedChannel channel(int port) {
+    static ManagedChannel channel(int port) {
         return NettyChannelBuilder.forAddress(new InetSocketAddress("127.0.0.1", port))
                 .usePlaintext()
                 .disableRetry()
                 .build();
     }
 
-    private static RateLimitDescriptor.Builder descriptor(String... keysAndValues) {
+    static RateLimitDescriptor.Builder descriptor(String... keysAndValues) {
         RateLimitDescriptor.Builder descriptor = RateLimitDescriptor.newBuilder();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             descriptor.addEntriesBuilder().setKey(keysAndValues[i]).setValue(keysAndValues[i + 1]);

@@ -3,10 +3,13 @@ package io.redtier.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.sidecar.config.SidecarConfig;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
@@ -198,6 +201,50 @@ class PermitsAndCostsIT {
                 .contains("kept")
                 .doesNotContainIgnoringCase("X-Cost");
         assertThat(get("/ok" + user)).contains("\"tokens\";r=" + remaining + ";");
+    }
+
+    @Test
+    void chargesTheCostInTheTrailersOfAGrpcAppAndHidesIt() throws Exception {
+        world.origin.answer("/chat.Chat/Ask", request -> request.response()
+                .setChunked(true)
+                .putHeader("Content-Type", "application/grpc")
+                .putTrailer("grpc-status", "0")
+                .putTrailer("x-cost", request.version() == HttpVersion.HTTP_2 ? "40" : "1")
+                .end(Buffer.buffer(new byte[5])));
+        SidecarConfig config = new SidecarConfig(
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                world.origin.port(),
+                SidecarConfig.AppProtocol.H2c,
+                0,
+                List.of(),
+                Duration.ZERO);
+        Vertx vertx = Vertx.vertx();
+        try (Sidecar sidecar = new Sidecar(
+                config, Redtier.builder().document(world.document()).commandTimeout(Duration.ofSeconds(10)))) {
+            sidecar.start();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> RawClient.ask(sidecar.managementPort(), "GET", "/health/ready")
+                            .contains("\"shop/shop\":true"));
+            HttpClientResponse response = vertx.createHttpClient(new HttpClientOptions()
+                            .setProtocolVersion(HttpVersion.HTTP_2)
+                            .setHttp2ClearTextUpgrade(false))
+                    .request(HttpMethod.POST, sidecar.port(), "127.0.0.1", "/chat.Chat/Ask?user=joe")
+                    .compose(request -> request.putHeader("Content-Type", "application/grpc")
+                            .putHeader("te", "trailers")
+                            .send(Buffer.buffer(new byte[5]))
+                            .compose(head -> head.body().map(head)))
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get(1, TimeUnit.MINUTES);
+
+            assertThat(response.getTrailer("grpc-status")).isEqualTo("0");
+            assertThat(response.getTrailer("x-cost")).isNull();
+            assertThat(awaitPermit("joe")).contains("\"tokens\";r=59;");
+        } finally {
+            vertx.close().toCompletionStage().toCompletableFuture().join();
+        }
     }
 
     @Test

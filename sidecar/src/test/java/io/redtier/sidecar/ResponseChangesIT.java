@@ -50,13 +50,16 @@ class ResponseChangesIT {
     void overBudgetResponsesAreServedAndInvalidatedButNoneAreAdded() throws Exception {
         origin.answer(
                 "/c/budget", request -> request.response().end(request.method().name()));
+        origin.answer(
+                "/c/chunked", request -> request.response().setChunked(true).end("text"));
         world.hit("/c/budget?old");
         CacheEntry over = OverBudget.mark(cache("/c/**"), true);
         try {
             world.change("pages", over);
             assertThat(status(world.get("/c/budget?old"))).startsWith("redtier; hit");
-            world.get("/c/budget?new");
-            assertThat(status(world.get("/c/budget?new"))).doesNotContain("hit");
+            for (String target : new String[] {"/c/budget?new", "/c/budget?new", "/c/chunked", "/c/chunked"}) {
+                assertThat(status(world.get(target))).isEqualTo("redtier; fwd=miss; detail=over-budget");
+            }
 
             world.send("PUT", "/c/budget");
             try (Jedis redis = new Jedis(world.redis.host(), 6379)) {

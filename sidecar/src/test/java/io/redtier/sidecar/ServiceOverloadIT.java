@@ -6,6 +6,11 @@ import static io.redtier.sidecar.ServiceWorld.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitRequest;
+import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitResponse;
+import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitResponse.Code;
+import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitServiceGrpc;
+import io.grpc.ManagedChannel;
 import io.redtier.sidecar.proxy.LoadLimits;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -57,6 +62,20 @@ class ServiceOverloadIT {
                             + client + "\r\n\r\n");
         }
         return checks;
+    }
+
+    /** Asks as Envoy does over gRPC. */
+    private static RateLimitResponse call(String client, String path) {
+        ManagedChannel channel = EnvoyProtocolIT.channel(world.service.grpcPort());
+        try {
+            return RateLimitServiceGrpc.newBlockingStub(channel)
+                    .shouldRateLimit(RateLimitRequest.newBuilder()
+                            .addDescriptors(EnvoyProtocolIT.descriptor(
+                                    "remote_address", client, "host", HOST, "method", "GET", "path", path))
+                            .build());
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private static void awaitMetric(String line) {
@@ -119,6 +138,15 @@ class ServiceOverloadIT {
                 assertThat(world.check(client, "/api").statusCode()).isEqualTo(429);
                 assertThat(world.check(client, "/shadow").statusCode()).isEqualTo(200);
                 assertThat(world.check(client, "/unlimited").statusCode()).isEqualTo(200);
+
+                RateLimitResponse grpc = call(client, "/api");
+                assertThat(grpc.getOverallCode()).isEqualTo(Code.OVER_LIMIT);
+                assertThat(grpc.getRawBody().toStringUtf8()).contains("overloaded");
+                assertThat(grpc.getResponseHeadersToAddList())
+                        .anyMatch(header -> header.getKey().equals("Retry-After")
+                                && header.getValue().equals("1"));
+                assertThat(call(client, "/shadow").getOverallCode()).isEqualTo(Code.OK);
+                assertThat(call(client, "/unlimited").getOverallCode()).isEqualTo(Code.OK);
             } finally {
                 redis.clientUnpause();
             }
@@ -129,6 +157,7 @@ class ServiceOverloadIT {
             }
         }
         assertThat(world.check(client, "/api").statusCode()).isEqualTo(200);
+        assertThat(call(client, "/api").getOverallCode()).isEqualTo(Code.OK);
     }
 
     @Test

@@ -74,7 +74,8 @@ final class QuotaCommand extends ClusterCommand {
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        JsonNode limits = kubectl.get(Kind.RateLimitPolicy, name).at("/spec/limits");
+        JsonNode policy = kubectl.get(Kind.RateLimitPolicy, name);
+        JsonNode limits = policy.at("/spec/limits");
         if (!limits.has(limit)) {
             List<String> known = new ArrayList<>();
             limits.fieldNames().forEachRemaining(known::add);
@@ -89,7 +90,8 @@ final class QuotaCommand extends ClusterCommand {
         if (reset) {
             consent.require(terminal, "Reset the usage of " + subject + " in the limit " + limit + "?");
         }
-        SubjectUsageStatus answer = ask(kubectl, subject);
+        SubjectUsageStatus answer =
+                ask(kubectl, policy.at("/metadata/namespace").asText(), subject);
         if (answer.getError() != null) {
             throw new PluginFailure(ExitCode.NOT_WELL, answer.getError());
         }
@@ -130,7 +132,7 @@ final class QuotaCommand extends ClusterCommand {
     }
 
     /** Removes the annotation afterwards, so that a restored policy does not repeat a reset. */
-    private SubjectUsageStatus ask(Kubectl kubectl, String subject) {
+    private SubjectUsageStatus ask(Kubectl kubectl, String namespace, String subject) {
         String request = String.join(
                 "/",
                 reset ? "reset" : "show",
@@ -141,7 +143,10 @@ final class QuotaCommand extends ClusterCommand {
         kubectl.annotate(Kind.RateLimitPolicy, name, ANNOTATION, request);
         SubjectUsageStatus answer = patience.await(
                 () -> answer(kubectl.get(Kind.RateLimitPolicy, name), request),
-                "the operator has not answered yet; see: kubectl redtier explain policy " + name);
+                reset
+                        ? "the operator has not answered yet, and will still reset the usage later; to cancel the reset, run: kubectl annotate ratelimitpolicy "
+                                + name + " -n " + namespace + " " + ANNOTATION + "-"
+                        : "the operator has not answered yet; see: kubectl redtier explain policy " + name);
         kubectl.run(List.of("annotate", Kind.RateLimitPolicy.resource(), name, ANNOTATION + "-"));
         return answer;
     }

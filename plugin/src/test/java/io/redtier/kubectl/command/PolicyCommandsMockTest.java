@@ -112,6 +112,14 @@ class PolicyCommandsMockTest extends CommandFixture {
         assertThat(kubectl.run("quota", "api", "monthly", "abc", "--reset").err())
                 .contains("--yes");
         assertThat(kubectl.run("quota", "api", "montly", "abc").err()).contains("did you mean 'monthly'?");
+
+        assertThat(kubectl.run("quota", "api", "monthly", "abc", "--reset", "--yes", "--timeout=1s")
+                        .err())
+                .contains(
+                        "will still reset the usage later",
+                        "kubectl annotate ratelimitpolicy api -n default redtier.io/quota-");
+        assertThat(stored.get().getMetadata().getAnnotations().get("redtier.io/quota"))
+                .startsWith("reset/");
     }
 
     @Test

@@ -70,7 +70,7 @@ final class CacheExplainer {
 
     /** The mean of {@code -ln(rand)} is 1. */
     private static Duration nextRefresh(CacheEntry policy, Duration ttl, int loadMillis) {
-        if (!EarlyRefresh.isWanted(policy)) {
+        if (!EarlyRefresh.isActive(policy)) {
             return null;
         }
         long before = policy.refreshAhead() == null

@@ -17,6 +17,11 @@ final class EarlyRefresh {
                 || policy.stampedeProtection().mode() == StampedeProtection.Mode.Probabilistic;
     }
 
+    /** Whether values are refreshed now. Over budget, a refresh would delete the value without storing the new one. */
+    static boolean isActive(CacheEntry policy) {
+        return isWanted(policy) && policy.overBudget() == null;
+    }
+
     /**
      * A value with at most this many ms left is refreshed now. The probabilistic part is from Vattani,
      * Chierichetti, Lowenstein, "Optimal Probabilistic Cache Stampede Prevention" (VLDB 2015): {@code delta * beta *

@@ -151,7 +151,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     }
 
     private static boolean isDue(CacheSnapshot<?> snapshot, EntryMetadata metadata) {
-        if (metadata.expiresAt() == 0 || !EarlyRefresh.isWanted(snapshot.policy())) {
+        if (metadata.expiresAt() == 0 || !EarlyRefresh.isActive(snapshot.policy())) {
             return false;
         }
         double random = 1 - ThreadLocalRandom.current().nextDouble();

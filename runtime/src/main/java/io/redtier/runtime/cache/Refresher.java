@@ -56,7 +56,7 @@ final class Refresher {
      * @return with at most so many ms left the value is to be refreshed; below 0: not now
      */
     long begin(CacheSnapshot<?> snapshot, String key, EntryMetadata metadata) {
-        if (metadata.expiresAt() == 0 || !EarlyRefresh.isWanted(snapshot.policy())) {
+        if (metadata.expiresAt() == 0 || !EarlyRefresh.isActive(snapshot.policy())) {
             return -1;
         }
         double random = 1 - ThreadLocalRandom.current().nextDouble();

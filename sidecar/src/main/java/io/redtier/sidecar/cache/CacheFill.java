@@ -17,6 +17,7 @@ import java.util.Set;
  */
 final class CacheFill implements CacheInterceptor {
     private static final String TOO_LARGE = "too-large";
+    private static final String OVER_BUDGET = "over-budget";
 
     private final HttpServerRequest request;
     private final CacheRequest cacheRequest;
@@ -93,8 +94,10 @@ final class CacheFill implements CacheInterceptor {
         Body body = response.getBody();
         if (decision.cacheControl() == null
                 || body == null
+                || isOverBudget()
                 || body.length() > cacheRequest.cacheRule().maxBodyBytes()) {
-            String detail = decision.cacheControl() == null ? decision.refusal() : tooLarge();
+            String detail =
+                    decision.cacheControl() == null ? decision.refusal() : isOverBudget() ? OVER_BUDGET : TOO_LARGE;
             if (cacheRequest.isWithheld(decision.refusal())) {
                 cacheRequest.cacheRule().steps().withheld();
             }
@@ -109,9 +112,8 @@ final class CacheFill implements CacheInterceptor {
         return store(context, decision.cacheControl());
     }
 
-    /** The operator lowers the maximum size while the namespace exceeds its memory budget. */
-    private String tooLarge() {
-        return cacheRequest.cacheRule().policy().overBudget() == null ? TOO_LARGE : "over-budget";
+    private boolean isOverBudget() {
+        return cacheRequest.cacheRule().policy().overBudget() != null;
     }
 
     private Decision decision(int status, MultiMap headers) {
@@ -142,7 +144,7 @@ final class CacheFill implements CacheInterceptor {
                         // Where the app has failed, or the client has left, the next request may well fill it.
                         end(
                                 bodyRecorder.isTooLarge()
-                                        ? CollapsedLoad.Result.notCacheable(tooLarge())
+                                        ? CollapsedLoad.Result.notCacheable(TOO_LARGE)
                                         : CollapsedLoad.Result.RETRY);
                         return Future.succeededFuture();
                     }

@@ -10,6 +10,7 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -207,13 +208,27 @@ final class PolicyValidator {
             }
         }
         policy.part().limits().forEach((name, limit) -> {
-            if (limit.algorithm() == LimitEntry.Algorithm.SlidingWindowLog
-                    && limit.rate().limit() > LARGE_LOG) {
-                warnings.add("spec.limits." + name + ".rate.limit: SlidingWindowLog stores every request, using up to "
-                        + LimitArithmetic.logMemory(limit.rate().limit())
+            Map.Entry<String, Long> largest = largestRate(limit);
+            if (limit.algorithm() == LimitEntry.Algorithm.SlidingWindowLog && largest.getValue() > LARGE_LOG) {
+                warnings.add("spec.limits." + name + "." + largest.getKey()
+                        + ": SlidingWindowLog stores every request, using up to "
+                        + LimitArithmetic.logMemory(largest.getValue())
                         + " of memory per subject; SlidingWindowCounter needs only a few bytes");
             }
         });
         return warnings;
+    }
+
+    /** Returns the field and the value of the largest rate among the default, the plans and the overrides. */
+    private static Map.Entry<String, Long> largestRate(LimitEntry limit) {
+        List<Map.Entry<String, Long>> rates = new ArrayList<>();
+        rates.add(Map.entry("rate.limit", limit.rate().limit()));
+        if (limit.plans() != null) {
+            limit.plans().rates().forEach(plan -> rates.add(Map.entry("plans.rates", plan.limit())));
+        }
+        limit.overrides().stream()
+                .filter(override -> override.limit() != null)
+                .forEach(override -> rates.add(Map.entry("overrides", override.limit())));
+        return Collections.max(rates, Map.Entry.comparingByValue());
     }
 }

@@ -284,6 +284,38 @@ class PolicyValidatorTest {
     }
 
     @Test
+    void warnsOfALargeLogInAPlanOrAnOverride() {
+        Resolution resolution = Given.catalog()
+                .safeCluster()
+                .with(Given.limitPolicy("shop/limits", 1, """
+                        clusterRef: {name: shop}
+                        targetRefs: [{kind: Deployment, name: catalog}]
+                        limits:
+                          planned:
+                            algorithm: SlidingWindowLog
+                            rate: {limit: 10, window: 1m}
+                            key: [{from: Header, name: X-User}]
+                            plans: {rates: [{name: free, limit: 20000}, {name: pro, limit: 50000}]}
+                            overrides: [{subjects: [ann], plan: pro}]
+                          named:
+                            algorithm: SlidingWindowLog
+                            rate: {limit: 10, window: 1m}
+                            key: [{from: Header, name: X-User}]
+                            overrides: [{subjects: [bob], limit: 100000}]
+                        """))
+                .resolve();
+
+        assertThat(verdict(resolution, "shop/limits").warnings())
+                .satisfiesExactlyInAnyOrder(
+                        warning -> assertThat(warning)
+                                .startsWith("spec.limits.planned.plans.rates: ")
+                                .contains("1.4 MB"),
+                        warning -> assertThat(warning)
+                                .startsWith("spec.limits.named.overrides: ")
+                                .contains("2.7 MB"));
+    }
+
+    @Test
     void warnsIfRedisCouldEvictOrLoseAQuota() {
         Policy quota = Given.limitPolicy("shop/limits", 1, """
                 clusterRef: {name: shop}
