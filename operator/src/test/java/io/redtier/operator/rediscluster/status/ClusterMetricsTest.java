@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.MetricsTable;
+import io.redtier.operator.usage.UsageMetricsTest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ class ClusterMetricsTest {
         new TopologyMetrics(prometheus).update(cluster("shop"), status, Set.of(), Instant.EPOCH);
 
         Map<String, Set<String>> listed = MetricsTable.labels("Operator");
-        listed.keySet().removeIf(name -> !name.startsWith("redtier_rediscluster_"));
+        listed.keySet()
+                .removeIf(name -> !name.startsWith("redtier_rediscluster_") || name.matches(UsageMetricsTest.NAMES));
         assertThat(MetricsTable.served(prometheus.scrape())).isEqualTo(listed);
     }
 
