@@ -20,13 +20,13 @@ import redis.clients.jedis.resps.ScanResult;
  */
 public final class NodeSampler {
 
-    /** The default pace. A key costs Redis a few microseconds. */
-    public static final int KEYS_PER_SECOND = 1250;
+    /** The default pace. A key costs Redis about 10 microseconds, and well under 1% of all requests may wait for a batch. */
+    public static final int KEYS_PER_SECOND = 500;
 
-    private static final int BATCH = 50;
+    private static final int BATCH = 20;
 
     private static final long SECONDS_PER_ROUND = 10;
-    private static final int MAX_BATCHES_PER_ROUND = 400;
+    private static final int MAX_BATCHES_PER_ROUND = 1000;
 
     /** Scanning a node with fewer keys costs no more than asking whether its data has changed. */
     private static final int FEW_KEYS = 1000;
