@@ -3,6 +3,7 @@ package io.redtier.benchmarks.sidecar;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
 import io.redtier.benchmarks.Load;
+import io.redtier.benchmarks.MemoryScans;
 import io.redtier.benchmarks.Pace;
 import io.redtier.benchmarks.sidecar.Servers.Server;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.redtier.benchmarks.usage;
 
+import io.redtier.benchmarks.MemoryScans;
 import io.redtier.benchmarks.Pace;
 import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.RedisProcess;
@@ -31,7 +32,7 @@ public final class SamplingBenchmark implements Callable<Integer> {
 
     private static final int THREADS = 2;
     private static final int READS_PER_SECOND = 5000;
-    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration PERIOD = Duration.ofMillis(250);
 
     @Option(names = "--quick", description = "Fewer periods: about 90 s in all.")
     private boolean quick;
@@ -110,14 +111,15 @@ public final class SamplingBenchmark implements Callable<Integer> {
 
     /** Uses the median of the periods, so that one disturbance of the machine does not decide. */
     private void measureLatency(String size, RedisProcess server, int keys, PausableSampler sampler) throws Exception {
-        int pairs = quick ? 9 : 45;
+        int pairs = quick ? 35 : 175;
         double[][] p99 = new double[2][pairs];
-        try (RedisClient client = RedisClient.create(server.host(), server.port())) {
+        try (RedisClient client = RedisClient.create(server.host(), server.port());
+                MemoryScans scans = new MemoryScans()) {
             sampler.setRunning(true);
-            p99Micros(client, keys, PERIOD.multipliedBy(3));
+            p99Micros(client, keys, scans, Duration.ofSeconds(3));
             for (int period = 0; period < 2 * pairs; period++) {
                 sampler.setRunning(period % 2 == 1);
-                p99[period % 2][period / 2] = p99Micros(client, keys, PERIOD);
+                p99[period % 2][period / 2] = p99Micros(client, keys, scans, PERIOD);
             }
         }
         double without = median(p99[0]);
@@ -125,7 +127,8 @@ public final class SamplingBenchmark implements Callable<Integer> {
         figures.add(new Figure(size + "p99 with sampling, as a ratio", median(p99[1]) / without, "", 1.1));
     }
 
-    private static double p99Micros(RedisClient client, int keys, Duration time) throws Exception {
+    /** Leaves out the requests that a memory scan of the kernel delayed. */
+    private static double p99Micros(RedisClient client, int keys, MemoryScans scans, Duration time) throws Exception {
         long[] nanos = Pace.run(
                         any -> client.get(PausableSampler.PREFIX + ":"
                                 + ThreadLocalRandom.current().nextInt(keys)),
@@ -133,10 +136,11 @@ public final class SamplingBenchmark implements Callable<Integer> {
                         READS_PER_SECOND,
                         time)
                 .stream()
+                .filter(read -> !scans.disturbed(read.due(), read.done()))
                 .mapToLong(read -> read.done() - read.due())
                 .sorted()
                 .toArray();
-        return nanos[(int) (nanos.length * 0.99)] / 1000.0;
+        return nanos.length == 0 ? Double.POSITIVE_INFINITY : nanos[(int) (nanos.length * 0.99)] / 1000.0;
     }
 
     private static double median(double[] values) {

@@ -1,4 +1,4 @@
-package io.redtier.benchmarks.sidecar;
+package io.redtier.benchmarks;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * takes a processor from everybody, for 10 to 20 ms twice a second, which concerns more than the slowest hundredth of all
  * requests. Elsewhere there are no such times. Thread-safe; to be closed.
  */
-final class MemoryScans implements AutoCloseable {
+public final class MemoryScans implements AutoCloseable {
     private static final String NAME = "kdamond";
     private static final Duration STEP = Duration.ofMillis(2);
     /** Until what has queued up meanwhile is done. */
@@ -28,13 +28,13 @@ final class MemoryScans implements AutoCloseable {
 
     private final Thread watcher = new Thread(this::watch, "memory-scans");
 
-    MemoryScans() {
+    public MemoryScans() {
         watcher.setDaemon(true);
         watcher.start();
     }
 
     /** Whether there was one at a time between the two, or shortly before. */
-    boolean disturbed(long fromNanos, long toNanos) {
+    public boolean disturbed(long fromNanos, long toNanos) {
         Map.Entry<Long, Long> last = times.floorEntry(toNanos);
         return last != null && last.getValue() + AFTERMATH.toNanos() >= fromNanos;
     }
