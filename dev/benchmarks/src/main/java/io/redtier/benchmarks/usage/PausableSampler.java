@@ -24,16 +24,28 @@ final class PausableSampler implements AutoCloseable {
             "catalog:products:",
             new Owner(new Owner.PolicyName("CachePolicy", "shop", "catalog"), Owner.Part.Cache, "products")));
 
+    private static final int WARM_UP_ROUNDS = 12;
+
     private final RedisProcess server;
     private final AtomicLong scannedKeys = new AtomicLong();
     private final FutureTask<Void> task = new FutureTask<>(this::sample);
     private final Thread thread = new Thread(task, "sampler");
     private volatile boolean running;
 
-    PausableSampler(RedisProcess server) {
+    PausableSampler(RedisProcess server) throws InterruptedException {
         this.server = server;
+        warmUp();
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** Lets the JVM compile the sampler, which would otherwise compete with the measuring clients for the CPUs. */
+    private void warmUp() throws InterruptedException {
+        try (Jedis redis = new Jedis(server.host(), server.port())) {
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                new NodeSampler().round(redis, OWNERS, Integer.MAX_VALUE, Instant.EPOCH);
+            }
+        }
     }
 
     /** Pauses between two batches, so that the scan continues where it was. */
