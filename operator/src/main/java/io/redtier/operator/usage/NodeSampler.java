@@ -15,12 +15,12 @@ import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.resps.ScanResult;
 
 /**
- * Scans the keys of one Redis node in rounds, in batches so small and so far apart that clients do not notice them. Not
+ * Scans the keys of one Redis node in rounds, in small batches with pauses between them. Not
  * thread-safe.
  */
 public final class NodeSampler {
 
-    /** The default pace. A key costs Redis about 10 microseconds, and well under 1% of all requests may wait for a batch. */
+    /** The default pace. A key costs Redis about 12 microseconds, so sampling takes about 0.6% of a core. */
     public static final int KEYS_PER_SECOND = 500;
 
     private static final int BATCH = 20;
