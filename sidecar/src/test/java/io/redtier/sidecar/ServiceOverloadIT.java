@@ -127,7 +127,7 @@ class ServiceOverloadIT {
             try {
                 double allowed = allowedChecks();
                 waiting = open(8, world.newClient(), "/shadow");
-                // The check that does not fit is answered at once, and the others wait for Redis.
+                // The check that does not fit is answered immediately, and the others wait for Redis.
                 await().atMost(PATIENCE).until(() -> allowedChecks() == allowed + 1);
                 awaitMetric("redtier_sidecar_open_requests 7.0");
                 HttpResponse<String> nginx = world.check("/check/auth-request", HOST, client, "/api", NONE);

@@ -143,7 +143,7 @@ class CacheTagsIT {
             }
             Item afterRollback = shop.sync(5);
             assertThat(afterRollback)
-                    .as("the method may have committed by itself")
+                    .as("the method may have committed its own transaction")
                     .isNotEqualTo(beforeRollback);
 
             CompletableFuture<Long> slow = new CompletableFuture<>();

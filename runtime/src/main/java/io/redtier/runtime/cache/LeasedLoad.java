@@ -71,7 +71,7 @@ record LeasedLoad<T>(
                 return new Claim<>(found, reply.granted());
             }
             if (!reply.parts().isEmpty()) {
-                // Unreadable and deleted by now, or invalidated by a tag: ask again at once, for the lease.
+                // Unreadable and deleted by now, or invalidated by a tag: ask again immediately, for the lease.
                 continue;
             }
             if (!waited) {

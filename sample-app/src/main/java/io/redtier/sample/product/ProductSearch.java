@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Finds products by words and tag. The cache {@code searches} keeps only which products were found: what they cost now comes
- * from the cache {@code products}, so a changed price shows at once. A new name or tag invalidates the affected
+ * from the cache {@code products}, so a changed price shows immediately. A new name or tag invalidates the affected
  * searches by their {@link SearchTags}. Thread-safe; calls block.
  */
 @ApplicationScoped
