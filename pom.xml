@@ -30,13 +30,14 @@
     <module>runtime</module>
     <module>crds</module>
     <module>dev/load</module>
+    <module>dev/testredis</module>
+    <module>relay</module>
     <module>operator</module>
     <module>testkit</module>
     <module>spring-boot-starter</module>
     <module>spring-boot-starter-test</module>
     <module>quarkus/runtime</module>
     <module>quarkus/deployment</module>
-    <module>dev/testredis</module>
     <module>backup-tool</module>
     <module>redis-gateway</module>
     <module>sidecar</module>

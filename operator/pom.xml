@@ -32,6 +32,11 @@
       <artifactId>redtier-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-relay</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.quarkiverse.operatorsdk</groupId>
       <artifactId>quarkus-operator-sdk</artifactId>
       <exclusions>

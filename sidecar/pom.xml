@@ -15,6 +15,11 @@
       <groupId>io.redtier</groupId>
       <artifactId>redtier-runtime</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-relay</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The image also holds these programs, which pods start as commands of sidecar.jar. -->
     <dependency>
       <groupId>io.redtier</groupId>
