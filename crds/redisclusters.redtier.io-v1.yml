@@ -2032,6 +2032,122 @@ spec:
                 - message: 'at least 3 primaries are needed so that two can elect
                     a replica when one fails; set shards: 3, or use Sentinel mode'
                   rule: self >= 3
+              source:
+                description: 'Another Redis that this new RedisCluster copies and
+                  then follows, for a migration or as a standby. The RedisCluster
+                  is read-only until it is promoted. Default: none.'
+                properties:
+                  dryRun:
+                    default: false
+                    description: 'Whether the operator only checks the source, and
+                      copies nothing. The condition SourceCompatible has the result.
+                      Remove the field to start the copy. Default: false.'
+                    type: boolean
+                    x-kubernetes-validations:
+                    - message: dryRun can be enabled only on a new RedisCluster; to
+                        stop copying, delete the RedisCluster
+                      rule: oldSelf || !self
+                  externalRedis:
+                    description: Name of an ExternalRedis in the same namespace. The
+                      ExternalRedis must have the label redtier.io/use=allowed, because
+                      the copy contains the keys of all its tenants. Immutable.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'use only the name, as kubectl get shows it: in lower
+                        case, without kind, namespace or spaces'
+                      rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
+                    - message: the source is immutable; change the endpoints of the
+                        ExternalRedis, or create a new RedisCluster
+                      rule: self == oldSelf
+                  promote:
+                    description: 'Ends the replication and makes this RedisCluster
+                      writable, which cannot be undone. StopWrites: the operator stops
+                      writes on the source permanently, and waits for the last write.
+                      WritesStopped: you have stopped all writers, and the operator
+                      only waits for the last write. Force: for a source that is gone;
+                      writes that were not replicated are lost. Default: the RedisCluster
+                      keeps following the source.'
+                    enum:
+                    - Force
+                    - StopWrites
+                    - WritesStopped
+                    type: string
+                  resources:
+                    description: 'CPU and memory of the relay, which forwards the
+                      replication stream of the source. Default: requests of 100m
+                      CPU and 128Mi, and a limit of 512Mi.'
+                    properties:
+                      limits:
+                        description: Maximum resources that the container may use.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                      requests:
+                        description: Resources that Kubernetes reserves for the container.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU in cores or millicores, for example 1
+                              or 500m.
+                            maximum: 99.0
+                            minimum: 0.0
+                            pattern: ^([0-9]{1,5}m|[0-9]{1,2}([.][0-9]{1,3})?)$
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Local disk space, for example 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 256Mi or 1Gi.
+                            minimum: 1048576.0
+                            pattern: ^[0-9]{1,6}([.][0-9]{1,3})?(Mi|Gi|Ti|M|G|T)$
+                            x-kubernetes-int-or-string: true
+                        type: object
+                    type: object
+                required:
+                - externalRedis
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .promote
+                  message: a dry run copies nothing that could be promoted; remove
+                    dryRun first, and set promote when the copy is complete
+                  rule: '!self.dryRun || !has(self.promote)'
               tls:
                 description: 'TLS for all connections: from clients, and between Redis
                   nodes and sentinels. It can be changed while clients are writing.
@@ -2225,6 +2341,14 @@ spec:
                 restoreFrom unchanged here, and create a new RedisCluster with restoreFrom
               rule: '!has(self.restoreFrom) || (has(oldSelf.restoreFrom) && self.restoreFrom
                 == oldSelf.restoreFrom)'
+            - fieldPath: .source
+              message: only a new RedisCluster can follow a source, because the copy
+                replaces all data; create a new RedisCluster with source
+              rule: '!has(self.source) || has(oldSelf.source)'
+            - fieldPath: .source
+              message: the copy of the source would replace the restored data; remove
+                either source or restoreFrom
+              rule: '!has(self.source) || !has(self.restoreFrom)'
           status:
             description: The state of the RedisCluster, as last observed by the operator.
             properties:
@@ -2529,6 +2653,85 @@ spec:
                 description: Number of the 16384 hash slots that are owned by a live
                   primary. Only in Cluster mode.
                 type: integer
+              source:
+                description: The progress of copying and following spec.source. It
+                  is kept after the promotion.
+                properties:
+                  bytesCopied:
+                    description: Bytes of snapshots and writes that the relay has
+                      forwarded since it started.
+                    type: integer
+                  comparedAt:
+                    description: Time when the data of the copy was compared with
+                      the source and found equal.
+                    type: string
+                  copiedAt:
+                    description: Time when the copy was first complete. Absent until
+                      then.
+                    type: string
+                  estimatedSecondsRemaining:
+                    description: Estimated number of seconds until the copy is complete.
+                      Only in the phase Copying.
+                    type: integer
+                  externalRedis:
+                    description: Name of the ExternalRedis that is or was the source.
+                    type: string
+                  lagBytes:
+                    description: Bytes of the source's replication stream that the
+                      copy has not applied yet.
+                    type: integer
+                  lagSeconds:
+                    description: Number of seconds by which the copy is behind the
+                      source. It grows while the source is unreachable.
+                    type: integer
+                  lastInSyncAt:
+                    description: Time when the copy was last known to be up to date.
+                      A forced promotion loses the writes after this time.
+                    type: string
+                  phase:
+                    description: One-word summary. The conditions SourceCompatible,
+                      Following and Promoted give the details.
+                    enum:
+                    - Checked
+                    - Checking
+                    - Copying
+                    - Following
+                    - Interrupted
+                    - Promoted
+                    - Promoting
+                    type: string
+                  promotedAt:
+                    description: Time when the RedisCluster was promoted. Absent until
+                      then.
+                    type: string
+                  promotion:
+                    description: The value of spec.source.promote with which the RedisCluster
+                      was promoted.
+                    enum:
+                    - Force
+                    - StopWrites
+                    - WritesStopped
+                    type: string
+                  relayAddress:
+                    description: IP address of the relay's Service, from which the
+                      Redis nodes replicate.
+                    type: string
+                  slots:
+                    description: Hash slots of each shard of the source when the copy
+                      started, such as 0-5460,7000. The RedisCluster has these shards
+                      until the promotion. Only in Cluster mode.
+                    items:
+                      type: string
+                    type: array
+                  startedAt:
+                    description: Time when the source passed the checks and the copy
+                      started. Absent until then.
+                    type: string
+                  writePauseMillis:
+                    description: Number of milliseconds for which the promotion paused
+                      writes. Only with StopWrites.
+                    type: integer
+                type: object
               tls:
                 description: The TLS state. Absent if TLS is not used.
                 properties:
@@ -2691,6 +2894,11 @@ spec:
             && self.status.slotsAssigned > 0)) || (has(self.spec.persistence.storageClassName)
             ? self.spec.persistence.storageClassName : '''') == (has(oldSelf.spec.persistence.storageClassName)
             ? oldSelf.spec.persistence.storageClassName : '''')'
+        - fieldPath: .spec.source
+          message: source can be removed only after the promotion; set spec.source.promote
+            first, or delete the RedisCluster to cancel the copy
+          rule: has(self.spec.source) || !has(oldSelf.spec.source) || (has(self.status)
+            && has(self.status.source) && has(self.status.source.promotedAt))
     served: true
     storage: true
     subresources:

@@ -45,6 +45,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
                 "storageClassName cannot be changed after data is stored; create a new RedisCluster with the StorageClass"
                         + " you want and migrate the data",
         fieldPath = ".spec.persistence.storageClassName")
+@ValidationRule(
+        value = "has(self.spec.source) || !has(oldSelf.spec.source) || (has(self.status) && has(self.status.source)"
+                + " && has(self.status.source.promotedAt))",
+        message = "source can be removed only after the promotion; set spec.source.promote first, or delete the"
+                + " RedisCluster to cancel the copy",
+        fieldPath = ".spec.source")
 public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;

@@ -97,6 +97,15 @@ import lombok.Data;
                 "a backup can be restored only into a new RedisCluster; leave restoreFrom unchanged here, and create a "
                         + "new RedisCluster with restoreFrom",
         fieldPath = ".restoreFrom")
+@ValidationRule(
+        value = "!has(self.source) || has(oldSelf.source)",
+        message = "only a new RedisCluster can follow a source, because the copy replaces all data; create a new"
+                + " RedisCluster with source",
+        fieldPath = ".source")
+@ValidationRule(
+        value = "!has(self.source) || !has(self.restoreFrom)",
+        message = "the copy of the source would replace the restored data; remove either source or restoreFrom",
+        fieldPath = ".source")
 @Data
 public class RedisClusterSpec {
 
@@ -231,6 +240,10 @@ public class RedisClusterSpec {
             "The backup to restore into this new RedisCluster. The mode must match the backup; the number of shards "
                     + "can differ. Default: the RedisCluster starts empty.")
     private RestoreSpec restoreFrom;
+
+    @JsonPropertyDescription("Another Redis that this new RedisCluster copies and then follows, for a migration or as"
+            + " a standby. The RedisCluster is read-only until it is promoted. Default: none.")
+    private SourceSpec source;
 
     @JsonPropertyDescription(
             "When the operator can make disruptive changes: restarts after a spec change, switchovers and slot "

@@ -97,6 +97,9 @@ public class RedisClusterStatus {
     @JsonPropertyDescription("The backup that this RedisCluster was restored from. Only with spec.restoreFrom.")
     private RestoredStatus restored;
 
+    @JsonPropertyDescription("The progress of copying and following spec.source. It is kept after the promotion.")
+    private SourceStatus source;
+
     @JsonPropertyDescription(
             "Secret entries, as name/key, that spec.auth already referenced before the label redtier.io/use=allowed "
                     + "was required. They keep working without the label.")

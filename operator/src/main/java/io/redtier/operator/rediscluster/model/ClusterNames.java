@@ -58,6 +58,11 @@ public final class ClusterNames {
         return primary(cluster) + "-restore";
     }
 
+    /** Deployment, Service, Secret and NetworkPolicy of the relay, and the ConfigMap that records the copy's progress. */
+    public static String relay(RedisCluster cluster) {
+        return primary(cluster) + "-relay";
+    }
+
     public static String configMap(RedisCluster cluster) {
         return primary(cluster) + "-config";
     }

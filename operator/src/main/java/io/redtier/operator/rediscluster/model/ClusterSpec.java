@@ -175,7 +175,8 @@ public final class ClusterSpec {
                 .map(ClusterModeSpec::getNodeTimeout)
                 .orElse("5s");
         return new ShardsSpec(
-                Restoration.shards(cluster).orElseGet(() -> cluster.getSpec().getShards()),
+                Restoration.shards(cluster).or(() -> Following.shards(cluster)).orElseGet(() -> cluster.getSpec()
+                        .getShards()),
                 cluster.getSpec().getReplicas(),
                 Durations.parse(nodeTimeout).toMillis(),
                 keepsData(cluster),

@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -15,6 +16,7 @@ import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
+import io.redtier.operator.rediscluster.plan.SourceCopy;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -64,6 +66,7 @@ import java.util.stream.Stream;
  * @param sole data that would be lost with a pod
  * @param later steps that wait for others, or for a person
  * @param approvalNeeded what a person has to approve for that; empty when nothing
+ * @param copy the Redis nodes that replicate from the source; empty unless {@link Following#hasCopy} holds
  */
 public record ClusterObservation(
         List<NodeView> nodes,
@@ -80,7 +83,44 @@ public record ClusterObservation(
         SentinelQuorum quorum,
         SoleCopies sole,
         List<Step> later,
-        Optional<Problem> approvalNeeded) {
+        Optional<Problem> approvalNeeded,
+        Optional<SourceCopy> copy) {
+
+    /** Creates the observation of a RedisCluster that follows no source. */
+    public ClusterObservation(
+            List<NodeView> nodes,
+            Plan plan,
+            List<String> shortcomings,
+            boolean whole,
+            Optional<SlotOwnership> ownership,
+            boolean resizing,
+            int dataPods,
+            Set<String> barred,
+            boolean failingOver,
+            List<ReplicationGroup> groups,
+            List<String> sentinels,
+            SentinelQuorum quorum,
+            SoleCopies sole,
+            List<Step> later,
+            Optional<Problem> approvalNeeded) {
+        this(
+                nodes,
+                plan,
+                shortcomings,
+                whole,
+                ownership,
+                resizing,
+                dataPods,
+                barred,
+                failingOver,
+                groups,
+                sentinels,
+                quorum,
+                sole,
+                later,
+                approvalNeeded,
+                Optional.empty());
+    }
 
     /** Removes the last pods, by the number of replicas of the StatefulSet. */
     record ScaleTo(int pods, String reason) implements Step {
@@ -179,7 +219,8 @@ public record ClusterObservation(
                 quorum,
                 sole,
                 newLater,
-                newApproval);
+                newApproval,
+                copy);
     }
 
     /** A scale-in that is refused for want of memory may need new pods to have more of it. */
