@@ -20,8 +20,7 @@ umask 077
 . "$config/start.env" # SHARDS, PEERS, GATE_SECONDS, PERSISTENT, MAXMEMORY_PERCENT
 . "$(dirname "$0")/volume.sh"
 . "$(dirname "$0")/snapshot.sh"
-
-nodes="$data/nodes.conf"
+. "$(dirname "$0")/placeholders.sh" # sets $nodes
 
 # The id of this node if it owned slots when it was last up.
 owner_id() {
@@ -139,6 +138,7 @@ if [ "$PERSISTENT" = yes ] && [ ! -s "$nodes" ] && { has_aof || [ -s "$snapshot"
 fi
 served=no
 if ls "$data/$CLUSTER_UID".*.conf >/dev/null 2>&1; then served=yes; fi
+protect_earlier_data
 open_volume
 forget_addresses
 rm -f "$run/waiting" # of an earlier start; probes would take this node for alive for ever
@@ -151,7 +151,8 @@ if [ -n "$id" ] && [ $(echo "$PEERS" | wc -w) -gt "$SHARDS" ]; then
   fi
 fi
 
-key=$(last_key)
+follow_source
+key=${relay_key:-$(last_key)}
 if [ -z "$key" ]; then key=$(cat /proc/sys/kernel/random/uuid); fi
 kept="$data/${conf##*/}"
 if configuration > "$kept.new"; then

@@ -9,6 +9,8 @@ import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
+import io.redtier.operator.rediscluster.sharding.SourceLayout;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +90,9 @@ public final class RedisConf {
         if (ClusterSpec.isSharded(cluster)) {
             live.put(
                     "cluster-node-timeout",
-                    String.valueOf(ClusterSpec.shards(cluster).nodeTimeoutMillis()));
+                    Following.hasCopy(cluster)
+                            ? SourceLayout.NODE_TIMEOUT_MILLIS
+                            : String.valueOf(ClusterSpec.shards(cluster).nodeTimeoutMillis()));
             live.put("cluster-require-full-coverage", ClusterSpec.requiresFullCoverage(cluster) ? "yes" : "no");
         }
         return live;

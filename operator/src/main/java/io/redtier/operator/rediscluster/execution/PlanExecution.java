@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.execution;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,10 +18,10 @@ import io.redtier.operator.rediscluster.redis.steps.MigrationRefusedException;
 import io.redtier.operator.rediscluster.redis.steps.StalePlanException;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.redis.steps.SwitchoverExecutor;
-import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import io.redtier.operator.rediscluster.sharding.ShardStep.ReplacePod;
 import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
@@ -150,7 +151,9 @@ public class PlanExecution {
         } else if (step instanceof LabelShard labelShard) {
             label(namespace, labelShard.node().node(), Labels.SHARD, String.valueOf(labelShard.shard()));
         } else if (step instanceof Restart restart) {
-            delete(namespace, restart.pod());
+            delete(namespace, restart.pod().name(), restart.pod().version());
+        } else if (step instanceof ReplacePod replace) {
+            delete(namespace, replace.node().node());
         } else if (step instanceof Switchover switchover) {
             switchovers.execute(switchover, credentials, successor -> {
                 label(namespace, switchover.primary(), Labels.ROLE, Labels.REPLICA);
@@ -161,16 +164,24 @@ public class PlanExecution {
         }
     }
 
+    /** Leaves the pod alone if it has been replaced since it was observed. */
+    private void delete(String namespace, NodeView node) {
+        Pod pod = client.pods().inNamespace(namespace).withName(node.pod()).get();
+        if (pod != null && pod.getMetadata().getUid().equals(node.uid())) {
+            delete(namespace, node.pod(), pod.getMetadata().getResourceVersion());
+        }
+    }
+
     /** Leaves a pod alone that has changed since it was observed; the next observation decides anew. */
-    private void delete(String namespace, RollingPod pod) {
+    private void delete(String namespace, String pod, String resourceVersion) {
         try {
             client.resource(new PodBuilder()
                             .withNewMetadata()
-                            .withName(pod.name())
+                            .withName(pod)
                             .withNamespace(namespace)
                             .endMetadata()
                             .build())
-                    .lockResourceVersion(pod.version())
+                    .lockResourceVersion(resourceVersion)
                     .delete();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {

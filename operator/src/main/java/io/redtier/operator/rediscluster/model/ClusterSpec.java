@@ -14,6 +14,8 @@ import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.sentinel.TopologySpec;
 import io.redtier.operator.rediscluster.sharding.ShardsSpec;
+import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.operator.rediscluster.sharding.SourceLayout;
 import io.redtier.runtime.document.Durations;
 import java.time.Instant;
 import java.util.Optional;
@@ -182,6 +184,14 @@ public final class ClusterSpec {
                 keepsData(cluster),
                 evictsAnyKey(cluster),
                 approved(cluster));
+    }
+
+    /** Returns the shards of the source that the Redis nodes replicate; empty unless they do so in Cluster mode. */
+    public static Optional<SourceLayout> sourceLayout(RedisCluster cluster) {
+        return Following.relayAddress(cluster)
+                .filter(relay -> Following.shards(cluster).isPresent())
+                .map(relay -> new SourceLayout(
+                        Following.slots(cluster).stream().map(Slots::parseAll).toList(), relay));
     }
 
     /** Whether Redis may drop any key when its memory is full, so that nobody relies on one. */

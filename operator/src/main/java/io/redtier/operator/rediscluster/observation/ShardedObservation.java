@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.observation.ClusterObservation.ScaleTo;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
@@ -28,6 +29,9 @@ public final class ShardedObservation {
      * @param needsCopies whether replicas that there are stay until primaries have been replaced
      */
     public static ClusterObservation of(RedisCluster cluster, ShardsView view, int dataReplicas, boolean needsCopies) {
+        if (Following.hasCopy(cluster)) {
+            return ShardedCopyObservation.of(cluster, view, dataReplicas);
+        }
         SlotOwnership ownership = SlotOwnership.of(view);
         ShardsSpec asked = ClusterSpec.shards(cluster);
         ShardsSpec spec = needsCopies ? withCopies(asked, ownership, dataReplicas) : asked;

@@ -23,7 +23,7 @@ public final class ObservedNodeConfig {
 
     /** How a node logs in to its primary, and whether its shard has a key of its own for that. */
     public static final Set<String> OF_REPLICATION =
-            Set.of(ReplicationKey.USER_DIRECTIVE, ReplicationKey.DIRECTIVE, "cluster-enabled");
+            Set.of(ReplicationKey.USER_DIRECTIVE, ReplicationKey.DIRECTIVE, "cluster-enabled", "cluster-node-timeout");
 
     private final String[] question;
     private final boolean users;

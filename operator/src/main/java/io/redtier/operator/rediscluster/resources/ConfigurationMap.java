@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -36,6 +37,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "common.sh",
             "volume.sh",
             "snapshot.sh",
+            "placeholders.sh",
             "verify-backup.sh",
             "start-redis.sh",
             "start-cluster.sh",
@@ -110,13 +112,25 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                             ClusterNames.host(cluster, ClusterNames.nodesService(cluster)))
                     + "\"\nGATE_SECONDS="
                     + gateSeconds(ClusterSpec.shards(cluster).patienceMillis())
-                    + "\nPERSISTENT=" + (ClusterSpec.isPersistent(cluster) ? "yes" : "no") + "\n";
+                    + "\nPERSISTENT=" + (ClusterSpec.isPersistent(cluster) ? "yes" : "no") + "\n"
+                    + (Following.hasCopy(cluster) ? sourceShards(cluster) : "");
         }
         // More pods than the spec asks for have been started for the volumes of an earlier RedisCluster, or still hand
         // over.
         int replicas = Math.max(cluster.getSpec().getReplicas(), dataPods - 1);
         return "REPLICAS=" + replicas + "\nFORMED=" + (wasFormed(cluster) ? "yes" : "no") + "\n"
                 + (ClusterSpec.hasSentinels(cluster) ? sentinels(cluster) : "SENTINELS=\"\"\nGATE_SECONDS=0\n");
+    }
+
+    /** Returns the variables of placeholders.sh. */
+    private static String sourceShards(RedisCluster cluster) {
+        return ClusterSpec.sourceLayout(cluster)
+                .map(layout -> IntStream.range(0, layout.shards().size())
+                        .mapToObj(shard -> Following.relayPort(shard) + ":"
+                                + layout.shards().get(shard))
+                        .collect(Collectors.joining(
+                                " ", "SOURCE_SHARDS=\"", "\"\nSOURCE_RELAY=" + layout.relay() + "\n")))
+                .orElse("SOURCE_SHARDS=\"\"\n");
     }
 
     /** Whether there has ever been a primary, so that what is on the volumes is of this RedisCluster. */

@@ -147,6 +147,15 @@ public record ShardNode(
         return entryOf(otherId).filter(ClusterNodesEntry::connected).isPresent();
     }
 
+    /** Returns whether both Redis nodes are connected to the current address of the other on the cluster bus. */
+    public boolean isLinkedWith(ShardNode other) {
+        return this == other
+                || (knowsAddressOf(other)
+                        && isConnectedTo(other.id)
+                        && other.knowsAddressOf(this)
+                        && other.isConnectedTo(id));
+    }
+
     boolean isStopped() {
         return node.state() == State.STOPPED;
     }

@@ -17,6 +17,26 @@ public sealed interface ShardStep extends Step {
         }
     }
 
+    /** CLUSTER MEET of every two of {@code nodes} that are not connected to each other. */
+    record MeetAll(List<ShardNode> nodes, String reason) implements ShardStep {
+        public MeetAll {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public String describe() {
+            return "Meet " + nodes.size() + " nodes";
+        }
+    }
+
+    /** Deletes the pod of {@code node}, so that a new pod starts with the current configuration. */
+    record ReplacePod(ShardNode node, String reason) implements ShardStep {
+        @Override
+        public String describe() {
+            return "Restart " + node.pod();
+        }
+    }
+
     /** Gives slots that nobody has to {@code node}. */
     record AddSlots(ShardNode node, Slots slots, String reason) implements ShardStep {
         @Override

@@ -50,13 +50,18 @@ public final class ShardsHealth {
     }
 
     private static Optional<String> problem(ShardNode node, SlotOwnership ownership) {
+        return silence(node).or(() -> problemOfLiving(node, ownership));
+    }
+
+    /** Returns why the Redis node does not answer; empty if it answers. */
+    static Optional<String> silence(ShardNode node) {
         return switch (node.node().state()) {
             case UNUSED, STOPPED -> Optional.of("is not ready");
             case DOWN -> Optional.of("is not ready (Redis is not listening)");
             case UNREACHABLE -> Optional.of(node.node().silence());
             case FOREIGN -> Optional.of("rejects the password or is a different Redis server");
             case LOADING -> Optional.of("is loading its data");
-            case UP -> problemOfLiving(node, ownership);
+            case UP -> Optional.empty();
         };
     }
 

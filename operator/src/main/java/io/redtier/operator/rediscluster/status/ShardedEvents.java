@@ -14,8 +14,10 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
+import io.redtier.operator.rediscluster.sharding.ShardStep.MeetAll;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Release;
+import io.redtier.operator.rediscluster.sharding.ShardStep.ReplacePod;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Settle;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import io.redtier.operator.rediscluster.sharding.Slots;
@@ -38,8 +40,10 @@ final class ShardedEvents {
     /** The Event of a step that was carried out; a replica has one when it is in sync. */
     static Optional<NewEvent> of(ShardStep step) {
         String reason = null;
-        if (step instanceof Meet) {
+        if (step instanceof Meet || step instanceof MeetAll) {
             reason = "NodeIntroduced";
+        } else if (step instanceof ReplacePod) {
+            reason = "PodRestarted";
         } else if (step instanceof AddSlots) {
             reason = "SlotsAssigned";
         } else if (step instanceof Takeover) {

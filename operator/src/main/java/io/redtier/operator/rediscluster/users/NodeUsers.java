@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.redis.ParallelCalls;
 import io.redtier.operator.rediscluster.redis.ReplicationKey;
+import io.redtier.operator.rediscluster.sharding.SourceLayout;
 import io.redtier.operator.rediscluster.users.UserChange.DefaultPassword;
 import io.redtier.operator.rediscluster.users.UserChange.Define;
 import io.redtier.operator.rediscluster.users.UserChange.Delete;
@@ -109,7 +110,7 @@ public class NodeUsers {
                 NodeIdentity.require(jedis, credentials, pod.name(), pod.uid());
                 Map<String, String> directives =
                         jedis.configGet(ObservedNodeConfig.OF_REPLICATION.toArray(String[]::new));
-                String key = isSharded(directives) ? ReplicationKey.of(directives) : credentials.clusterUid();
+                String key = hasShardKey(directives) ? ReplicationKey.of(directives) : credentials.clusterUid();
                 if (key.isEmpty()) {
                     return false; // it gets one with its place
                 }
@@ -232,13 +233,15 @@ public class NodeUsers {
     }
 
     private static UserPlan.Users users(UserPlan plan, Map<String, String> directives, Set<String> commands) {
-        return isSharded(directives)
+        return hasShardKey(directives)
                 ? plan.onDataNodes(commands).withShardKey(directives.getOrDefault(ReplicationKey.DIRECTIVE, ""))
                 : plan.onDataNodes(commands);
     }
 
-    private static boolean isSharded(Map<String, String> directives) {
-        return "yes".equals(directives.get("cluster-enabled"));
+    /** A Redis node that follows a source logs in to the relay with the key of the RedisCluster, as in the other modes. */
+    private static boolean hasShardKey(Map<String, String> directives) {
+        return "yes".equals(directives.get("cluster-enabled"))
+                && !SourceLayout.NODE_TIMEOUT_MILLIS.equals(directives.get("cluster-node-timeout"));
     }
 
     /**
@@ -246,7 +249,7 @@ public class NodeUsers {
      * own.
      */
     private static boolean logsInAsReplica(UserPlan plan, Map<String, String> directives) {
-        return isSharded(directives)
+        return hasShardKey(directives)
                 || directives.entrySet().containsAll(login(plan.internal()).entrySet());
     }
 

@@ -116,6 +116,7 @@ public final class LocalPods implements AutoCloseable {
         builder.environment().putAll(environment(name, uid, ip));
         builder.environment().put("PATH", path);
         builder.environment().put("REDTIER_MODULES", modules.toString());
+        builder.environment().put("REDTIER_ORDINAL", name);
         try {
             Files.createDirectories(directory.resolve("data-" + name));
             pods.put(name, new Pod(uid, ip, builder.start(), log));

@@ -18,6 +18,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
+import io.redtier.operator.rediscluster.sharding.ShardStep.MeetAll;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Release;
 import io.redtier.operator.rediscluster.sharding.ShardStep.RenewKey;
@@ -54,6 +55,8 @@ final class ShardStepExecutor {
                 confirm(meet.node(), credentials);
                 hub.clusterMeet(meet.node().ip(), RedisPorts.REDIS);
             }
+        } else if (step instanceof MeetAll meetAll) {
+            DirectMeetings.execute(meetAll, node -> open(node, credentials));
         } else if (step instanceof AddSlots add) {
             try (Jedis node = open(add.node(), credentials)) {
                 // A claim of an epoch that no earlier owner had: whoever returns with these slots gives way.
