@@ -18,10 +18,18 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.resps.ClusterShardInfo;
 import redis.clients.jedis.resps.ClusterShardNodeInfo;
 
-/** Finds the nodes of an ExternalRedis by its endpoints, and whether these are what the spec says. Thread-safe. */
-record Discovery(Servers servers) {
+/**
+ * Finds the nodes of an ExternalRedis by its endpoints, and whether these are what the spec says. Thread-safe.
+ *
+ * @param anyVersion whether servers that are too old for policies are accepted
+ */
+record Discovery(Servers servers, boolean anyVersion) {
 
     private static final String WRONG_MODE = "WrongMode";
+
+    Discovery(Servers servers) {
+        this(servers, false);
+    }
 
     /**
      * The nodes that servers name, primaries first.
@@ -163,7 +171,7 @@ record Discovery(Servers servers) {
     ServerInfo info(Target target) throws Obstacle {
         try (Jedis jedis = servers.open(target)) {
             ServerInfo info = ServerInfo.parse(jedis.info());
-            if (!info.isSupported()) {
+            if (!anyVersion && !info.isSupported()) {
                 throw new Obstacle(
                         "VersionTooOld",
                         target.address() + " runs " + info.server()

@@ -1,7 +1,7 @@
 package io.redtier.operator.externalredis;
 
 /** Why an ExternalRedis can't be used as its spec says. */
-final class Obstacle extends Exception {
+public final class Obstacle extends Exception {
 
     private static final long serialVersionUID = 1;
 
@@ -11,12 +11,12 @@ final class Obstacle extends Exception {
      * @param reason of the condition
      * @param message what is wrong, and what to write instead
      */
-    Obstacle(String reason, String message) {
+    public Obstacle(String reason, String message) {
         super(message);
         this.reason = reason;
     }
 
-    String reason() {
+    public String reason() {
         return reason;
     }
 }

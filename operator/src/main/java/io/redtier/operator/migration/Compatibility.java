@@ -1,0 +1,168 @@
+package io.redtier.operator.migration;
+
+import io.redtier.crds.rediscluster.Mode;
+import io.redtier.operator.status.StatusCondition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides whether a RedisCluster can copy a source, and says what to do if it cannot. Pure. */
+final class Compatibility {
+
+    /** The ACL rules that the comparison and the count of writes need. */
+    static final String CUT_OVER_RULES = "~* +@read +@transaction +select +command";
+
+    private static final long MEBIBYTE = 1 << 20;
+
+    /**
+     * A Redis node of the RedisCluster.
+     *
+     * @param databases the number of databases that clients can select
+     */
+    record Target(Mode mode, NodeInfo info, long databases) {
+
+        long maxMemory() {
+            return info.number("maxmemory");
+        }
+    }
+
+    private final Target target;
+
+    /** The first message for each reason. */
+    private final Map<String, String> problems = new LinkedHashMap<>();
+
+    private Compatibility(Target target) {
+        this.target = target;
+    }
+
+    /** Returns the condition {@code SourceCompatible}. It has the reason of the first problem, and lists all problems. */
+    static StatusCondition of(Mode sourceMode, List<SourceFacts> primaries, Target target) {
+        Compatibility check = new Compatibility(target);
+        check.mode(sourceMode);
+        for (SourceFacts primary : primaries) {
+            check.replication(primary);
+            check.version(primary.info().version());
+            check.modules(primary.info().modules());
+            check.memory(primary);
+            check.databases(primary);
+            check.slots(primary);
+        }
+        if (check.problems.isEmpty()) {
+            return StatusCondition.isTrue(SourceCheck.TYPE, "ChecksPassed", check.summary(primaries));
+        }
+        return StatusCondition.isFalse(
+                SourceCheck.TYPE,
+                check.problems.keySet().iterator().next(),
+                String.join(". Also, ", check.problems.values()));
+    }
+
+    private void mode(Mode source) {
+        if (source == Mode.Cluster && target.mode() != Mode.Cluster) {
+            problems.put("ModeMismatch", "the source is a Redis Cluster; recreate the RedisCluster with mode: Cluster");
+        } else if (source != Mode.Cluster && target.mode() == Mode.Cluster) {
+            problems.put(
+                    "ModeMismatch",
+                    "the source is not a Redis Cluster, so its writes can span hash slots; recreate the RedisCluster"
+                            + " with mode: Sentinel or Standalone");
+        }
+    }
+
+    private void replication(SourceFacts primary) {
+        primary.replicationError()
+                .ifPresent(error -> problems.putIfAbsent(
+                        error.startsWith("NOPERM") ? "ReplicationDenied" : "ReplicationDisabled",
+                        error.startsWith("NOPERM")
+                                ? primary.address() + " does not allow the user of the ExternalRedis to replicate;"
+                                        + " grant it +psync +replconf on every node of the source"
+                                : primary.address() + " has PSYNC or REPLCONF disabled, as managed services do; enable"
+                                        + " both, or export RDB files and use spec.restoreFrom"));
+    }
+
+    private void version(ServerVersion source) {
+        ServerVersion own = target.info().version();
+        if (!source.isAtLeast(5, 0)) {
+            problems.putIfAbsent(
+                    "VersionTooOld",
+                    "the source runs " + source + "; upgrade it to Redis 5.0 or later, or export RDB files and use"
+                            + " spec.restoreFrom");
+        } else if (!own.canReplicate(source)) {
+            problems.putIfAbsent(
+                    "VersionIncompatible",
+                    "the source runs " + source + ", whose RDB format or commands " + own + " does not support; set"
+                            + " spec.version or spec.image to " + source + " or later");
+        }
+    }
+
+    private void modules(Set<String> loaded) {
+        Set<String> missing = new TreeSet<>(loaded);
+        missing.removeAll(target.info().modules());
+        if (!missing.isEmpty()) {
+            problems.putIfAbsent(
+                    "ModulesMissing",
+                    "the source has loaded modules that the RedisCluster lacks: " + String.join(", ", missing)
+                            + "; set spec.image to an image with these modules, or unload them from the source");
+        }
+    }
+
+    private void memory(SourceFacts primary) {
+        long size = primary.info().dataBytes();
+        if (target.maxMemory() > 0 && size > target.maxMemory()) {
+            problems.putIfAbsent(
+                    "SourceTooLarge",
+                    primary.address() + " holds " + mebibytes(size) + ", but maxmemory of the RedisCluster is "
+                            + target.maxMemory() / MEBIBYTE + "Mi; raise the memory in spec.resources");
+        }
+    }
+
+    private void databases(SourceFacts primary) {
+        primary.info().databases().keySet().stream()
+                .filter(index -> index >= target.databases())
+                .reduce(Math::max)
+                .ifPresent(index -> problems.putIfAbsent(
+                        "TooManyDatabases",
+                        "the source has keys in database " + index + ", but the last database of the RedisCluster is "
+                                + (target.databases() - 1) + "; "
+                                + (target.mode() == Mode.Cluster
+                                        ? "move these keys to database 0"
+                                        : "set databases in spec.config to " + (index + 1) + " or more")));
+    }
+
+    private void slots(SourceFacts primary) {
+        if (primary.slots().moving()) {
+            problems.putIfAbsent(
+                    "SlotsMoving",
+                    "a slot migration is open on " + primary.address() + "; wait for the resharding to finish, or run"
+                            + " redis-cli --cluster fix " + primary.address());
+        }
+    }
+
+    private String summary(List<SourceFacts> primaries) {
+        List<String> parts = new ArrayList<>();
+        parts.add("the source can be copied: " + primaries.get(0).info().version() + ", "
+                + primaries.stream().mapToLong(primary -> primary.info().keys()).sum() + " keys, "
+                + mebibytes(dataBytes(primaries)));
+        if (!primaries.stream().allMatch(SourceFacts::mayCompare)) {
+            parts.add("before a cut-over, grant its user " + CUT_OVER_RULES);
+        }
+        if (!primaries.stream().allMatch(SourceFacts::mayFence)) {
+            parts.add("without CONFIG SET, you must stop the writers yourself");
+        }
+        if (target.mode() != Mode.Cluster && primaries.get(0).databases().orElse(0L) > target.databases()) {
+            parts.add("do not use its databases above " + (target.databases() - 1));
+        }
+        return String.join("; ", parts);
+    }
+
+    static long dataBytes(List<SourceFacts> primaries) {
+        return primaries.stream()
+                .mapToLong(primary -> primary.info().dataBytes())
+                .sum();
+    }
+
+    private static String mebibytes(long bytes) {
+        return (bytes + MEBIBYTE - 1) / MEBIBYTE + "Mi";
+    }
+}

@@ -1,0 +1,45 @@
+package io.redtier.operator.migration;
+
+import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.status.StatusCondition;
+
+/** Promotes a RedisCluster without contacting its source. */
+final class ForcedPromotion {
+
+    private ForcedPromotion() {}
+
+    /**
+     * Returns the condition {@code Promoted}, which states what may be lost.
+     *
+     * @throws Obstacle if there is no complete copy to promote
+     */
+    static StatusCondition run(SourceStatus status, CutOverTarget target) throws Obstacle {
+        if (status.getCopiedAt() == null) {
+            throw new Obstacle(
+                    "CopyIncomplete",
+                    "the first copy is not complete, so there is no data to promote; wait for it, or if the source is"
+                            + " gone, restore a backup into a new RedisCluster");
+        }
+        long keys = 0;
+        for (int shard = 0; shard < Math.max(1, target.slots().size()); shard++) {
+            try (Node node = target.open(shard)) {
+                NodeInfo info = node.info();
+                if (info.number("loading") != 0 || info.number("async_loading") != 0) {
+                    throw new Obstacle(
+                            "CopyIncomplete",
+                            "pod " + node.name() + " is loading its data; the promotion continues afterwards");
+                }
+                keys += info.keys();
+            }
+        }
+        target.commit("");
+        target.promote();
+        return StatusCondition.isTrue(
+                CutOverProgress.TYPE,
+                "Forced",
+                "promoted by force with " + keys + " keys; writes that the source acknowledged after "
+                        + (status.getLastInSyncAt() == null ? status.getStartedAt() : status.getLastInSyncAt())
+                        + " may be lost. The source is not fenced, so keep clients away from it");
+    }
+}

@@ -1,0 +1,178 @@
+package io.redtier.operator.migration;
+
+import io.redtier.operator.externalredis.ExternalNodes;
+import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.migration.SourceNodes.Primary;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * One attempt at the critical section of a cut-over: fence the source, wait for its last write, record the promotion,
+ * and promote. All connections are open before writes are paused. Once the promotion may be recorded, the fence is never
+ * lifted. Not thread-safe.
+ */
+final class Handover implements AutoCloseable {
+
+    /** A copy that takes longer to catch up while clients write would make the pause too long. */
+    private static final Duration REHEARSAL = Duration.ofMillis(500);
+
+    /** Leaves time to record and perform the promotion within a pause of 2 s. */
+    private static final Duration LAST_WRITES = Duration.ofSeconds(1);
+
+    private final ExternalNodes external;
+    private final SourceNodes source;
+    private final CutOverTarget target;
+    private final WriteFence fence;
+    private final List<ShardCopy> shards = new ArrayList<>();
+
+    private boolean foundFence;
+    private boolean raisedFence;
+    private boolean pausedWrites;
+    private boolean pastReturn;
+
+    Handover(ExternalNodes external, SourceNodes source, CutOverTarget target, WriteFence fence) {
+        this.external = external;
+        this.source = source;
+        this.target = target;
+        this.fence = fence;
+    }
+
+    /** Returns whether an earlier attempt has left its fence on a node. */
+    boolean findsOwnFence() {
+        foundFence = source.all().stream().anyMatch(fence::isOn);
+        return foundFence;
+    }
+
+    void requirePermission() throws Obstacle {
+        for (Node node : source.all()) {
+            if (!WriteFence.isAllowed(node)) {
+                throw WriteFence.denied(node);
+            }
+        }
+    }
+
+    /** Connects to the copy of each shard, and requires it to be close behind its source. */
+    List<ShardCopy> connect() throws Obstacle {
+        requireSameSlots(source.shards().stream().map(Primary::slots).toList());
+        for (Node primary : source.primaries()) {
+            shards.add(new ShardCopy(primary, target.open(shards.size())));
+        }
+        ShardCopy.awaitAll(shards, REHEARSAL);
+        return shards;
+    }
+
+    /** Stops writes and promotes. Returns the length of the pause, unless an earlier attempt began it. */
+    Optional<Duration> withFence() throws Obstacle {
+        raisedFence = true;
+        // Replicas first, so that a failover of the source cannot produce a writable primary.
+        for (Node replica : source.replicas()) {
+            fence.raise(replica);
+        }
+        long start = System.nanoTime();
+        pausedWrites = true;
+        for (Node primary : source.primaries()) {
+            fence.raise(primary);
+        }
+        String counters = countersBehindFence();
+        ShardCopy.awaitAll(shards, LAST_WRITES);
+        requireSameTopology();
+        for (Node primary : source.primaries()) {
+            if (!WriteFence.isFenced(primary).orElse(false)) {
+                throw new Obstacle(
+                        "FenceLifted",
+                        "min-replicas-to-write was reset on " + primary.name() + "; pause the source's operator, or"
+                                + " stop all writers and set spec.source.promote: WritesStopped");
+            }
+        }
+        commitAndPromote(counters);
+        return foundFence ? Optional.empty() : Optional.of(Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /** Promotes if the source has had no write since {@code before}. */
+    Optional<Duration> withoutFence(List<WriteCounts> before) throws Obstacle {
+        ShardCopy.awaitAll(shards, LAST_WRITES);
+        requireSameTopology();
+        String counters = counters(true);
+        if (!counters.equals(WriteCounts.format(before))) {
+            throw new Obstacle("SourceStillWritten", "the source still receives writes; stop all writers");
+        }
+        commitAndPromote(counters);
+        return Optional.empty();
+    }
+
+    /** Returns whether the promotion is recorded, or may be. */
+    boolean isPastReturn() {
+        return pastReturn;
+    }
+
+    boolean hasPausedWrites() {
+        return pausedWrites;
+    }
+
+    /**
+     * Lifts the fence of this attempt or of an earlier one, unless the promotion is recorded.
+     *
+     * @throws Obstacle if a node may still be fenced
+     */
+    void rollBack() throws Obstacle {
+        if (pastReturn || !(foundFence || raisedFence) || (foundFence && target.isCommitted())) {
+            return;
+        }
+        FenceRollback.lift(external, source, fence);
+    }
+
+    private void commitAndPromote(String counters) throws Obstacle {
+        pastReturn = true;
+        try {
+            target.commit(counters);
+        } catch (Obstacle rejected) {
+            pastReturn = false;
+            foundFence = raisedFence; // The cause may be that another process has recorded the promotion.
+            throw rejected;
+        }
+        target.promote();
+    }
+
+    /** The counters only refine the later watch, which also checks the fence. */
+    private String countersBehindFence() {
+        try {
+            return counters(false);
+        } catch (JedisDataException e) {
+            return "";
+        }
+    }
+
+    private String counters(boolean blocking) {
+        return WriteCounts.format(source.primaries().stream()
+                .map(primary -> WriteCounts.read(primary, blocking))
+                .toList());
+    }
+
+    private void requireSameTopology() throws Obstacle {
+        for (Node node : source.all()) {
+            if (node.replication().isPrimary() == source.replicas().contains(node)) {
+                throw ShardCopy.failover(node);
+            }
+        }
+        requireSameSlots(source.primaries().stream().map(source::slots).toList());
+    }
+
+    private void requireSameSlots(List<ShardSlots> slots) throws Obstacle {
+        if (source.isCluster()
+                && (slots.stream().anyMatch(ShardSlots::moving)
+                        || !slots.stream().map(ShardSlots::ranges).toList().equals(target.slots()))) {
+            throw new Obstacle(
+                    "SlotsChanged",
+                    "slots of the source are moving or have moved since the copy started; move them back, or recreate"
+                            + " the RedisCluster");
+        }
+    }
+
+    @Override
+    public void close() {
+        shards.forEach(shard -> shard.copy().close());
+    }
+}

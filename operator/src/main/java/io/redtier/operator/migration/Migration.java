@@ -1,0 +1,182 @@
+package io.redtier.operator.migration;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.rediscluster.Mode;
+import io.redtier.crds.rediscluster.Promotion;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.operator.externalredis.ExternalNodes;
+import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.externalredis.Servers;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.status.Conditions;
+import io.redtier.operator.status.StatusCondition;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Checks the source of a RedisCluster, cuts over from it, and watches it afterwards. Thread-safe, if only one thread at a
+ * time calls it for each RedisCluster.
+ */
+@ApplicationScoped
+public class Migration {
+
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    private final Servers servers;
+    private final Connections connections;
+    private final KubernetesClient client;
+    private final Clock clock;
+    private final Map<String, CutOver> cutOvers = new ConcurrentHashMap<>();
+    private final Map<String, SourceWatch> watches = new ConcurrentHashMap<>();
+
+    public Migration(Servers servers, Connections connections, KubernetesClient client, Clock clock) {
+        this.servers = servers;
+        this.connections = connections;
+        this.client = client;
+        this.clock = clock;
+    }
+
+    /** Checks whether the RedisCluster can copy the source. Changes nothing on the source, and starts no snapshot. */
+    public SourceCheck check(
+            RedisCluster cluster, ExternalRedis external, List<NodeView> nodes, ClusterCredentials credentials) {
+        return SourceCheck.run(nodes(external), target(cluster.getSpec().getMode(), nodes, credentials));
+    }
+
+    private Optional<Compatibility.Target> target(Mode mode, List<NodeView> nodes, ClusterCredentials credentials) {
+        for (NodeView view : nodes.stream().filter(NodeView::isUp).toList()) {
+            try (Node node = new Node(view.pod(), connections.redis(view.ip(), credentials))) {
+                long databases =
+                        mode == Mode.Cluster ? 1 : node.setting("databases").orElse(1L);
+                return Optional.of(new Compatibility.Target(mode, node.info(), databases));
+            } catch (JedisException e) {
+                // Any other node has the same settings.
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Does the next step of the promotion that {@code spec.source.promote} requests. Call it in every reconciliation until
+     * the promotion is recorded, also while the copy is interrupted, because it lifts a fence that a crash has left.
+     *
+     * @param external null if the ExternalRedis does not exist or may not be used
+     * @param followers the node to promote for each shard, in the order of {@code status.source.slots}
+     * @param commit durably writes {@code status.source.promotedAt}, and its argument to {@code writeCounters}
+     * @param promote makes the followers writable
+     */
+    public CutOverProgress cutOver(
+            RedisCluster cluster,
+            ExternalRedis external,
+            List<NodeView> followers,
+            ClusterCredentials credentials,
+            Consumer<String> commit,
+            Runnable promote) {
+        ClusterTarget target = new ClusterTarget(client, connections, cluster, followers, credentials, commit, promote);
+        Promotion promotion = cluster.getSpec().getSource().getPromote();
+        try {
+            if (promotion == Promotion.Force) {
+                return progress(ForcedPromotion.run(source(cluster), target));
+            }
+            if (external == null) {
+                throw new Obstacle(
+                        "SourceUnreachable",
+                        "the ExternalRedis is missing or lacks its label; restore it, or if the source is gone, set"
+                                + " spec.source.promote: Force");
+            }
+        } catch (Obstacle | JedisException e) {
+            Obstacle cause = SourceErrors.of(e);
+            return progress(StatusCondition.isFalse(CutOverProgress.TYPE, cause.reason(), cause.getMessage()));
+        }
+        boolean stopWrites = promotion == Promotion.StopWrites;
+        return cutOvers.compute(
+                        uid(cluster),
+                        (uid, running) -> running != null && running.stopsWrites() == stopWrites
+                                ? running
+                                : new CutOver(WriteFence.of(uid), stopWrites, clock))
+                .advance(nodes(external), target);
+    }
+
+    /**
+     * Cancels a promotion that is no longer requested, and lifts its fence unless the promotion is recorded.
+     *
+     * @param external null if the ExternalRedis does not exist or may not be used
+     * @return the condition {@code Promoted} if the source may still be fenced; then call this method again later
+     */
+    public Optional<StatusCondition> abort(RedisCluster cluster, ExternalRedis external) {
+        cutOvers.remove(uid(cluster));
+        if (external == null) {
+            return Optional.empty();
+        }
+        return FenceRollback.cancel(
+                nodes(external), WriteFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster));
+    }
+
+    /**
+     * Returns the condition {@code SourceFenced} of a promoted RedisCluster.
+     *
+     * @param external null if the ExternalRedis does not exist or may not be used
+     */
+    public StatusCondition watch(RedisCluster cluster, ExternalRedis external) {
+        cutOvers.remove(uid(cluster));
+        Optional<Condition> written = Conditions.find(cluster.getStatus().getConditions(), SourceWatch.TYPE)
+                .filter(condition -> SourceWatch.WRITTEN.equals(condition.getReason()));
+        if (written.isPresent()) {
+            return StatusCondition.isFalse(
+                    SourceWatch.TYPE, SourceWatch.WRITTEN, written.get().getMessage());
+        }
+        if (external == null) {
+            return StatusCondition.isUnknown(
+                    SourceWatch.TYPE,
+                    "SourceUnreachable",
+                    "the ExternalRedis is missing or lacks its label; if the source is retired, remove spec.source");
+        }
+        SourceStatus status = source(cluster);
+        Duration sincePromotion = Optional.ofNullable(status.getPromotedAt())
+                .map(at -> Duration.between(Instant.parse(at), clock.instant()))
+                .orElse(Duration.ZERO);
+        if (status.getPromotedAt() == null) {
+            // The cached status does not show the promotion yet, so its counters must not become the baseline.
+            return new SourceWatch(cluster.getSpec().getSource().getPromote(), null)
+                    .check(nodes(external), sincePromotion);
+        }
+        return watches.computeIfAbsent(uid(cluster), uid -> new SourceWatch(status.getPromotion(), null))
+                .check(nodes(external), sincePromotion);
+    }
+
+    /** Drops what is kept in memory for a RedisCluster. */
+    public void forget(RedisCluster cluster) {
+        cutOvers.remove(uid(cluster));
+        watches.remove(uid(cluster));
+    }
+
+    private ExternalNodes nodes(ExternalRedis external) {
+        return ExternalNodes.of(servers, client, external);
+    }
+
+    private static CutOverProgress progress(StatusCondition condition) {
+        return new CutOverProgress(condition, Optional.empty(), Optional.empty(), RETRY);
+    }
+
+    static SourceStatus source(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(status -> status.getSource())
+                .orElseGet(SourceStatus::new);
+    }
+
+    private static String uid(RedisCluster cluster) {
+        return cluster.getMetadata().getUid();
+    }
+}

@@ -1,0 +1,31 @@
+package io.redtier.operator.migration;
+
+import io.redtier.operator.externalredis.Obstacle;
+
+/** Turns a failed command into a reason and a remedy. Pure. */
+final class SourceErrors {
+
+    private static final String DISCOVERY_RULES =
+            "+ping +info, and in a Redis Cluster +cluster|info +cluster|nodes +cluster|shards";
+
+    private SourceErrors() {}
+
+    static Obstacle of(Exception failure) {
+        if (failure instanceof Obstacle obstacle) {
+            // Discovery reports a denied INFO or CLUSTER without a remedy.
+            return obstacle.getMessage().contains("NOPERM") && obstacle.reason().equals("Refused")
+                    ? new Obstacle("PermissionDenied", obstacle.getMessage() + "; grant the user " + DISCOVERY_RULES)
+                    : obstacle;
+        }
+        String error = String.valueOf(failure.getMessage());
+        if (error.startsWith("NOPERM")) {
+            return new Obstacle(
+                    "PermissionDenied",
+                    "the source replied " + error + "; grant its user "
+                            + (error.contains("cluster") || error.contains("'info")
+                                    ? DISCOVERY_RULES
+                                    : Compatibility.CUT_OVER_RULES));
+        }
+        return new Obstacle("CommandFailed", "a Redis command failed: " + error + "; the operator retries");
+    }
+}

@@ -1,0 +1,102 @@
+package io.redtier.operator.migration;
+
+import io.redtier.crds.rediscluster.Promotion;
+import io.redtier.operator.externalredis.ExternalNodes;
+import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.status.StatusCondition;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Finds out whether the source of a promoted RedisCluster accepts or receives writes. It never restores a fence, because
+ * the user may have lifted the fence to go back. Not thread-safe.
+ */
+final class SourceWatch {
+
+    static final String TYPE = "SourceFenced";
+    static final String WRITTEN = "SourceWritten";
+    static final String LIFTED = "FenceLifted";
+
+    private final boolean fenced;
+
+    /** The number of writes of each server process at the promotion, or when it was first seen as a primary. */
+    private final Map<String, Long> baseline;
+
+    private StatusCondition written;
+
+    SourceWatch(Promotion promotion, String writeCounters) {
+        fenced = promotion == Promotion.StopWrites;
+        baseline = WriteCounts.parse(writeCounters);
+    }
+
+    /** Returns the condition {@code SourceFenced}. Writes stay reported, because a new fence does not bring them back. */
+    StatusCondition check(ExternalNodes external, Duration sincePromotion) {
+        if (written != null) {
+            return written;
+        }
+        try (SourceNodes source = SourceNodes.connect(external, fenced)) {
+            for (Node primary : source.primaries()) {
+                if (wasWritten(primary, sincePromotion)) {
+                    written = StatusCondition.isFalse(
+                            TYPE,
+                            WRITTEN,
+                            primary.name() + " has received writes since the promotion, which this RedisCluster lacks;"
+                                    + " move its clients here and reconcile the data, then remove spec.source");
+                    return written;
+                }
+            }
+            return fences(source);
+        } catch (Obstacle | JedisException e) {
+            Obstacle cause = SourceErrors.of(e);
+            if (cause.reason().equals("NoPrimary")) {
+                return StatusCondition.isTrue(TYPE, "SourceIsReplica", "the source has become a replica");
+            }
+            return StatusCondition.isUnknown(
+                    TYPE,
+                    "SourceUnreachable",
+                    "the source cannot be checked for writes (" + cause.getMessage()
+                            + "); if it is retired, remove spec.source");
+        }
+    }
+
+    private boolean wasWritten(Node primary, Duration sincePromotion) {
+        WriteCounts counts;
+        try {
+            counts = WriteCounts.read(primary, !fenced);
+        } catch (JedisDataException e) {
+            if (fenced) {
+                return false; // The fence is checked next.
+            }
+            throw e;
+        }
+        boolean startedLater = counts.uptimeSeconds() < sincePromotion.toSeconds();
+        long before = baseline.computeIfAbsent(counts.process(), process -> startedLater ? 0 : counts.total());
+        // CONFIG RESETSTAT sets the counts to 0.
+        return counts.total() != before && counts.total() > 0;
+    }
+
+    private StatusCondition fences(SourceNodes source) {
+        Optional<Node> open = source.all().stream()
+                .filter(node -> !WriteFence.isFenced(node).orElse(false))
+                .findFirst();
+        if (open.isEmpty()) {
+            return StatusCondition.isTrue(
+                    TYPE, "WritesRejected", "the source rejects writes; when it is retired, remove spec.source");
+        }
+        if (fenced) {
+            return StatusCondition.isFalse(
+                    TYPE,
+                    LIFTED,
+                    open.get().name() + " is no longer fenced and can accept writes; shut the source down, or run"
+                            + " CONFIG SET min-replicas-to-write 1000 there");
+        }
+        return StatusCondition.isFalse(
+                TYPE,
+                "NotFenced",
+                "the source would accept writes, but none was seen since the promotion; shut it down, then remove"
+                        + " spec.source");
+    }
+}

@@ -1,0 +1,96 @@
+package io.redtier.operator.migration;
+
+import io.redtier.operator.externalredis.Obstacle;
+import java.util.Optional;
+
+/**
+ * Stops writes on a node of the source by requiring more replicas than it can have. Unlike CLIENT PAUSE, this does not
+ * expire, and the node rejects writes instead of running them later.
+ *
+ * <p>The value of {@code min-replicas-to-write} is {@code 1OOOOOOPPP}. {@code OOOOOO} identifies the RedisCluster, and
+ * {@code PPP} is the previous value, plus 500 if {@code min-replicas-max-lag} was 0. So any operator process can lift the
+ * fence without a record, and no RedisCluster lifts the fence of another. Immutable.
+ */
+record WriteFence(int owner) {
+
+    private static final String REPLICAS = "min-replicas-to-write";
+
+    /** With the value 0, Redis ignores {@link #REPLICAS}. */
+    private static final String MAX_LAG = "min-replicas-max-lag";
+
+    private static final long BASE = 1_000_000_000;
+    private static final int OWNERS = 1_000_000;
+    private static final int PER_OWNER = 1000;
+    private static final int LAG_WAS_ZERO = 500;
+
+    static WriteFence of(String clusterUid) {
+        return new WriteFence(Math.floorMod(clusterUid.hashCode(), OWNERS));
+    }
+
+    /** Returns whether the node can be fenced. The server checks the permission before it rejects an unknown setting. */
+    static boolean isAllowed(Node node) {
+        return node.setting(REPLICAS).isPresent()
+                && node.error("CONFIG", "SET", "redtier-probe", "0")
+                        .filter(error -> error.contains("Unknown option") || error.contains("Unsupported CONFIG"))
+                        .isPresent();
+    }
+
+    /** Returns whether the node has a fence of any origin, or nothing if the node does not show its settings. */
+    static Optional<Boolean> isFenced(Node node) {
+        return node.setting(REPLICAS)
+                .map(replicas ->
+                        replicas >= LAG_WAS_ZERO && node.setting(MAX_LAG).orElse(0L) > 0);
+    }
+
+    boolean isOn(Node node) {
+        return node.setting(REPLICAS).filter(this::isOwn).isPresent();
+    }
+
+    /** Fences the node. The fence of another RedisCluster is not used, because its owner may lift it at any time. */
+    void raise(Node node) throws Obstacle {
+        long replicas = read(node, REPLICAS);
+        boolean lagIsZero = read(node, MAX_LAG) == 0;
+        if (!isOwn(replicas)) {
+            if (replicas >= LAG_WAS_ZERO) {
+                throw new Obstacle(
+                        "AlreadyFenced",
+                        node.name() + " was fenced by someone else (" + REPLICAS + " " + replicas
+                                + "); lift that fence, or set spec.source.promote: WritesStopped");
+            }
+            set(node, REPLICAS, BASE + (long) owner * PER_OWNER + replicas + (lagIsZero ? LAG_WAS_ZERO : 0));
+        }
+        if (lagIsZero) {
+            set(node, MAX_LAG, 10);
+        }
+    }
+
+    /** Restores the previous settings if the node has this fence. */
+    void lift(Node node) {
+        Optional<Long> value = node.setting(REPLICAS).filter(this::isOwn);
+        if (value.isPresent()) {
+            if (value.get() % PER_OWNER >= LAG_WAS_ZERO) {
+                set(node, MAX_LAG, 0);
+            }
+            set(node, REPLICAS, value.get() % LAG_WAS_ZERO);
+        }
+    }
+
+    static Obstacle denied(Node node) {
+        return new Obstacle(
+                "FenceDenied",
+                "the operator may not stop writes on " + node.name() + "; grant its user +config|get +config|set, or"
+                        + " stop all writers yourself and set spec.source.promote: WritesStopped");
+    }
+
+    private boolean isOwn(long value) {
+        return value >= BASE && (value - BASE) / PER_OWNER == owner;
+    }
+
+    private static long read(Node node, String directive) throws Obstacle {
+        return node.setting(directive).orElseThrow(() -> denied(node));
+    }
+
+    private static void set(Node node, String directive, long value) {
+        node.jedis().configSet(directive, Long.toString(value));
+    }
+}
