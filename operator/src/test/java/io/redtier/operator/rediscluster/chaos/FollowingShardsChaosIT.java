@@ -181,7 +181,8 @@ class FollowingShardsChaosIT {
     private static void replacePods(ClusterUnderTest shop, String... prefixes) {
         var pods = shop.client().pods().inNamespace(shop.namespace());
         List<Pod> old = pods.list().getItems().stream()
-                .filter(pod -> List.of(prefixes).stream().anyMatch(pod.getMetadata().getName()::startsWith))
+                .filter(pod ->
+                        List.of(prefixes).stream().anyMatch(pod.getMetadata().getName()::startsWith))
                 .toList();
         assertThat(old).hasSameSizeAs(prefixes);
         old.forEach(pod -> pods.withName(pod.getMetadata().getName()).delete());
@@ -192,7 +193,8 @@ class FollowingShardsChaosIT {
     }
 
     private void assertScaledWithAllWrites(ClusterUnderTest shop, int pods) {
-        eventually("three shards own the slots evenly", () -> assertThat(shop.status().getNodes())
+        eventually("three shards own the slots evenly", () -> assertThat(
+                        shop.status().getNodes())
                 .hasSize(pods)
                 .map(NodeStatus::getSlots)
                 .filteredOn(slots -> slots != null)
@@ -213,9 +215,9 @@ class FollowingShardsChaosIT {
         assertThat(shop.pods(Labels.REDIS)).allSatisfy(pod -> {
             try (Jedis jedis = connect(shop, pod)) {
                 assertThat(jedis.configGet("cluster-node-timeout")).containsValue("3000");
-                eventually("the placeholders are forgotten", () -> assertThat(
-                                jedis.clusterNodes().lines())
-                        .hasSize(pods));
+                eventually(
+                        "the placeholders are forgotten",
+                        () -> assertThat(jedis.clusterNodes().lines()).hasSize(pods));
             }
         });
     }

@@ -39,8 +39,15 @@ final class SourceCluster implements AutoCloseable {
                     "--masterauth",
                     PASSWORD));
             String host = nodes.get(i).host();
-            on(i, jedis -> jedis.configSet(Map.of(
-                    "cluster-announce-ip", host, "replica-announce-ip", host, "repl-diskless-sync-delay", "0")));
+            on(
+                    i,
+                    jedis -> jedis.configSet(Map.of(
+                            "cluster-announce-ip",
+                            host,
+                            "replica-announce-ip",
+                            host,
+                            "repl-diskless-sync-delay",
+                            "0")));
         }
         for (int i = 0; i < SLOTS.size(); i++) {
             for (int[] range : Slots.parseAll(SLOTS.get(i)).ranges()) {
