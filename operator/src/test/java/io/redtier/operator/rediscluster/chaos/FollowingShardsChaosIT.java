@@ -41,7 +41,7 @@ class FollowingShardsChaosIT {
             mode: Cluster
             version: "7.0"
             shards: 3
-            replicas: %d
+            replicas: %s
             cluster: {nodeTimeout: 3s}
             memory: {maxMemory: 64Mi, policy: noeviction}
             source: {externalRedis: legacy}
