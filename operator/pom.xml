@@ -14,6 +14,8 @@
     <!-- Nodes and pods of one observation are compared as the very objects that they are. -->
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
     <unit.forks>2</unit.forks>
+    <!-- One for each suite. -->
+    <it.forks>5</it.forks>
   </properties>
 
   <dependencies>
@@ -151,8 +153,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The best order for two forks. -->
-          <runOrder>reversealphabetical</runOrder>
           <includes combine.self="override">
             <include>**/*Suite.java</include>
           </includes>

@@ -10,6 +10,11 @@
   <name>Redtier runtime library</name>
   <description>Caching, locks, rate limits and queues on Redis, driven by a policy document</description>
 
+  <properties>
+    <!-- All other modules wait for these tests. -->
+    <it.forks>4</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>redis.clients</groupId>

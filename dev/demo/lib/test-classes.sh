@@ -29,6 +29,6 @@ select_classes() {
     CLASS_ARGS+=(-Dquarkus.build.skip)
   else
     CLASS_GOAL=verify
-    CLASS_ARGS+=("-Dit.test=${integration[*]}" -Dfailsafe.failIfNoSpecifiedTests=false -Dchaos.tier=full)
+    CLASS_ARGS+=("-Dit.test=${integration[*]}" -Dfailsafe.failIfNoSpecifiedTests=false -Dchaos.tier=full -Dit.forks=2)
   fi
 }
