@@ -2,15 +2,17 @@ package io.redtier.sidecar;
 
 import io.redtier.backup.Backup;
 import io.redtier.redisgateway.Gateway;
+import io.redtier.relay.Relay;
 import io.redtier.sidecar.config.LogFormat;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.config.SidecarConfig.InvalidConfigException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the sidecar, or with an argument another program of the image: {@code ratelimit}, {@code gateway}, or those of {@link Backup}. Ends with status 2 and one line per
+ * Starts the sidecar, or with an argument another program of the image: {@code ratelimit}, {@code gateway}, {@code relay}, or those of {@link Backup}. Ends with status 2 and one line per
  * mistake if its environment is not what it should be.
  */
 public final class Main {
@@ -31,7 +33,11 @@ public final class Main {
             System.setProperty(CHUNKS, "5");
         }
         if (arguments.length > 0 && arguments[0].equals("gateway")) {
-            startGateway();
+            start(() -> Gateway.start(System.getenv())::close);
+            return;
+        }
+        if (arguments.length > 0 && arguments[0].equals("relay")) {
+            start(() -> Relay.start(System.getenv())::close);
             return;
         }
         if (arguments.length > 0 && arguments[0].equals("ratelimit")) {
@@ -74,10 +80,10 @@ public final class Main {
         }
     }
 
-    private static void startGateway() {
+    /** Starts a program, which returns the action that stops it. */
+    private static void start(Supplier<Runnable> program) {
         try {
-            Gateway gateway = Gateway.start(System.getenv());
-            Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "shutdown"));
+            Runtime.getRuntime().addShutdownHook(new Thread(program.get(), "shutdown"));
         } catch (IllegalArgumentException e) {
             LOG.error("{}", e.getMessage());
             System.exit(2);

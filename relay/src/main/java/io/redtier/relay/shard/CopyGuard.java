@@ -1,0 +1,92 @@
+package io.redtier.relay.shard;
+
+import io.redtier.relay.api.RelayConfig;
+import io.redtier.relay.api.RelayConfig.Target;
+import io.redtier.relay.api.RelayStatus.Problem;
+import io.redtier.relay.api.RelayStatus.Reason;
+import io.redtier.relay.source.SourceState;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Decides whether data from the source can replace or extend a copy. Pure. */
+final class CopyGuard {
+    /** The length of {@code REDIS0011} and {@code VALKEY080}. */
+    static final int RDB_HEADER_BYTES = 9;
+
+    private static final Pattern RDB_HEADER = Pattern.compile("(REDIS|VALKEY)(\\d{3,4})");
+
+    private CopyGuard() {}
+
+    /**
+     * Returns why a full resynchronization needs approval.
+     *
+     * @param copy null if the relay knows of no complete copy
+     */
+    static Optional<Problem> checkResync(int port, Memo copy, SyncRequest request, SourceState source) {
+        if (!(copy == null ? endangersUnknownCopy(request, source) : endangers(copy, source))) {
+            return Optional.empty();
+        }
+        // An approval covers one copy and one server process, so an old annotation approves nothing else.
+        String approval = "resync-"
+                + RelayConfig.hash(port + " " + (copy == null ? "" : copy.history()) + " " + source.runId())
+                        .substring(0, 8);
+        return Optional.of(new Problem(
+                Reason.ResyncNeedsApproval,
+                "The source may have lost data (keys: " + source.keys() + (copy == null ? "" : ", copy: " + copy.keys())
+                        + "). Promote the copy with --force, or approve replacing it.",
+                approval));
+    }
+
+    private static boolean endangers(Memo copy, SourceState source) {
+        if (copy.keys() == 0) {
+            return false;
+        }
+        if (copy.isContinuedBy(source)) {
+            return source.keys() * 10 < copy.keys();
+        }
+        // Clients refill a server that has restarted empty, so a growing number of keys must not release the guard.
+        return copy.withheld() || source.startedEmpty() || source.keys() * 2 <= copy.keys();
+    }
+
+    /** The relay can restart before the operator has stored a memo. Then only the node's offset shows a copy. */
+    private static boolean endangersUnknownCopy(SyncRequest request, SourceState source) {
+        boolean sameHistory = request.replicationId().equals(source.replicationId())
+                || request.replicationId().equals(source.previousId());
+        return request.offset() > 1 && (!sameHistory || source.keys() == 0);
+    }
+
+    /** Returns why the nodes cannot load a snapshot. A node deletes its keys before it reads the snapshot's header. */
+    static Optional<Problem> checkHeader(String header, Target target) {
+        Matcher found = RDB_HEADER.matcher(header);
+        if (!found.matches()) {
+            return Optional.of(new Problem(
+                    Reason.TransferFailed,
+                    "The source sent a snapshot that is not an RDB file. Check that the source is Redis or Valkey.",
+                    null));
+        }
+        boolean valkey = found.group(1).equals("VALKEY");
+        int version = Integer.parseInt(found.group(2));
+        if (target.maxRdbVersion() == 0
+                || version <= (valkey ? target.maxValkeyRdbVersion() : target.maxRdbVersion())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                Reason.RdbVersionTooNew,
+                "The source writes RDB version " + version + ", which this RedisCluster cannot load. Use "
+                        + (valkey ? "Valkey" : "the source's server") + " in the source's version or a later one.",
+                null));
+    }
+
+    /** Returns why the data does not fit. A replica ignores maxmemory, and would be killed at its memory limit. */
+    static Optional<Problem> checkSize(SourceState source, Target target) {
+        if (target.maxDataBytes() == 0 || source.dataBytes() <= target.maxDataBytes()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                Reason.SourceTooLarge,
+                "A shard of the source holds " + (source.dataBytes() >> 20) + "Mi, and a shard of this RedisCluster can"
+                        + " hold " + (target.maxDataBytes() >> 20) + "Mi. Raise spec.memory and the memory limit.",
+                null));
+    }
+}

@@ -1,0 +1,85 @@
+package io.redtier.relay.source;
+
+import io.redtier.relay.api.RelayConfig.Login;
+import io.redtier.relay.api.RelayConfig.Source;
+import io.redtier.relay.api.RelayConfig.Tls;
+import io.redtier.relay.api.RelayStatus.Reason;
+import io.redtier.relay.resp.ErrorReplyException;
+import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.tls.NodeSocketFactory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLSocketFactory;
+
+/** Opens authenticated connections to the servers of the source. Thread-safe. */
+public final class Connector {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final Source source;
+    private final List<Address> endpoints;
+    private final SSLSocketFactory tls;
+
+    public Connector(Source source) {
+        this.source = source;
+        this.endpoints = source.endpoints().stream().map(Address::parse).toList();
+        this.tls = source.tls() == null
+                ? null
+                : sockets(source.tls(), endpoints.get(0).host());
+    }
+
+    private static SSLSocketFactory sockets(Tls tls, String host) {
+        if (tls.caPem() == null) {
+            return NodeSocketFactory.withPublicCas(host);
+        }
+        String identity = tls.certPem() == null || tls.keyPem() == null ? "" : tls.certPem() + "\n" + tls.keyPem();
+        return new NodeSocketFactory(tls::caPem, () -> identity, host);
+    }
+
+    public Source source() {
+        return source;
+    }
+
+    List<Address> endpoints() {
+        return endpoints;
+    }
+
+    /** Connects to a Redis node. */
+    public RespConnection node(Address address) throws ProblemException {
+        return open(address, source.login(), "auth.secretRef");
+    }
+
+    RespConnection sentinel(Address address) throws ProblemException {
+        return open(address, source.sentinelLogin(), "sentinel.secretRef");
+    }
+
+    private RespConnection open(Address address, Login login, String field) throws ProblemException {
+        RespConnection connection;
+        try {
+            connection = RespConnection.open(address.host(), address.port(), tls, TIMEOUT);
+        } catch (IOException e) {
+            throw ProblemException.of(address, "connections", e);
+        }
+        try {
+            if (login != null && (login.user() == null || login.user().isEmpty())) {
+                connection.call("AUTH", login.password());
+            } else if (login != null) {
+                connection.call("AUTH", login.user(), login.password());
+            }
+            return connection;
+        } catch (ErrorReplyException e) {
+            connection.close();
+            if (e.getMessage().startsWith("ERR max number of clients")) {
+                throw ProblemException.of(address, "AUTH", new IOException("too many clients", e));
+            }
+            // The reply is not quoted, because it can repeat the password.
+            throw new ProblemException(
+                    Reason.AuthenticationFailed,
+                    "The source rejects the credentials. Correct the Secret in spec." + field
+                            + " of the ExternalRedis. Server: " + address);
+        } catch (IOException e) {
+            connection.close();
+            throw ProblemException.of(address, "AUTH", e);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.redtier.relay.source;
+
+import io.redtier.relay.api.RelayStatus.Reason;
+import io.redtier.relay.resp.Resp;
+import io.redtier.relay.resp.RespConnection;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks the sentinels or the nodes of a Redis Cluster for the primary of one shard. Each question goes to the next server,
+ * so that one server with an outdated view cannot hide a failover. Not thread-safe.
+ */
+final class Directory {
+    private final Connector connector;
+    private final String slots;
+    private List<Address> servers;
+    private int next;
+
+    Directory(Connector connector, String slots) {
+        this.connector = connector;
+        this.slots = slots;
+        this.servers = connector.endpoints();
+    }
+
+    /** Returns the number of servers that can be asked. */
+    int size() {
+        return servers.size();
+    }
+
+    /** Returns the primary that the next server names. */
+    Address askNext() throws ProblemException {
+        next %= servers.size();
+        Address server = servers.get(next++);
+        return switch (connector.source().mode()) {
+            case "Sentinel" -> askSentinel(server);
+            case "Cluster" -> askClusterNode(server);
+            default -> server;
+        };
+    }
+
+    private Address askSentinel(Address sentinel) throws ProblemException {
+        String name = connector.source().primaryName();
+        try (RespConnection connection = connector.sentinel(sentinel)) {
+            List<String> reply =
+                    connection.call("SENTINEL", "get-master-addr-by-name", name).texts();
+            if (reply.size() != 2) {
+                throw new ProblemException(
+                        Reason.SourceNotPrimary,
+                        "Correct spec.sentinel.primaryName of the ExternalRedis. The sentinel " + sentinel
+                                + " does not monitor " + name + ".");
+            }
+            return new Address(reply.get(0), Integer.parseInt(reply.get(1)));
+        } catch (IOException e) {
+            throw ProblemException.of(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME", e);
+        }
+    }
+
+    private Address askClusterNode(Address node) throws ProblemException {
+        List<Resp> ranges;
+        try (RespConnection connection = connector.node(node)) {
+            ranges = connection.call("CLUSTER", "SLOTS").items();
+        } catch (IOException e) {
+            throw ProblemException.of(node, "CLUSTER SLOTS", e);
+        }
+        int slot = Slots.first(slots);
+        Set<Address> known = new LinkedHashSet<>(connector.endpoints());
+        Address owner = null;
+        for (Resp range : ranges) {
+            List<Resp> columns = range.items();
+            columns.stream().skip(2).forEach(member -> known.add(address(member, node)));
+            if (Integer.parseInt(columns.get(0).text()) <= slot
+                    && slot <= Integer.parseInt(columns.get(1).text())) {
+                owner = address(columns.get(2), node);
+            }
+        }
+        if (owner == null) {
+            throw new ProblemException(
+                    Reason.SourceNotPrimary,
+                    "No node of the source serves slot " + slot + ". Check the source with redis-cli --cluster check.");
+        }
+        servers = List.copyOf(known);
+        return owner;
+    }
+
+    /** A node that announces no host is reached at the host of the node that was asked. */
+    private static Address address(Resp member, Address asked) {
+        String host = member.items().get(0).text();
+        return new Address(
+                host.isEmpty() || host.equals("?") ? asked.host() : host,
+                Integer.parseInt(member.items().get(1).text()));
+    }
+}

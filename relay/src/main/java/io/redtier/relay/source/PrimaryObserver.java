@@ -1,0 +1,118 @@
+package io.redtier.relay.source;
+
+import io.redtier.relay.api.RelayStatus.Reason;
+import io.redtier.relay.resp.RespConnection;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Keeps a connection to the primary of one shard, and moves it after a failover. Must be closed; not thread-safe. */
+public final class PrimaryObserver implements AutoCloseable {
+    /** While the primary answers, the directory is asked at every so many observations. */
+    private static final int DIRECTORY_PERIOD = 4;
+
+    private final Connector connector;
+    private final String slots;
+    private final Directory directory;
+    private Address primary;
+    private RespConnection connection;
+    private long observations;
+
+    /**
+     * Creates an observer, without connecting.
+     *
+     * @param slots the slots of the shard; used only in Cluster mode
+     */
+    public PrimaryObserver(Connector connector, String slots) {
+        this.connector = connector;
+        this.slots = slots;
+        this.directory = new Directory(connector, slots);
+    }
+
+    /** Returns the state of the shard's current primary. */
+    public SourceState observe() throws ProblemException {
+        if (connection == null) {
+            return find();
+        }
+        SourceState state;
+        try {
+            state = verify(primary, connection);
+        } catch (ProblemException e) {
+            close();
+            if (e.problem().reason() == Reason.SlotsChanged) {
+                throw e;
+            }
+            return find();
+        }
+        return ++observations % DIRECTORY_PERIOD == 0 ? successorOr(state) : state;
+    }
+
+    private SourceState find() throws ProblemException {
+        ProblemException failure = null;
+        Set<Address> tried = new HashSet<>();
+        for (int remaining = directory.size(); remaining > 0; remaining--) {
+            try {
+                Address candidate = directory.askNext();
+                if (tried.add(candidate)) {
+                    return moveTo(candidate, null);
+                }
+            } catch (ProblemException e) {
+                if (failure == null || failure.problem().reason() == Reason.SourceUnreachable) {
+                    failure = e;
+                }
+            }
+        }
+        throw failure;
+    }
+
+    /** A primary that is cut off from its sentinels or its cluster still reports that it is a primary. */
+    private SourceState successorOr(SourceState current) {
+        try {
+            Address named = directory.askNext();
+            return named.equals(primary) ? current : moveTo(named, current);
+        } catch (ProblemException e) {
+            return current;
+        }
+    }
+
+    /** If the predecessor is not null, the candidate must have been promoted in its place. */
+    private SourceState moveTo(Address candidate, SourceState predecessor) throws ProblemException {
+        RespConnection opened = connector.node(candidate);
+        try {
+            SourceState state = verify(candidate, opened);
+            if (predecessor != null && !state.previousId().equals(predecessor.replicationId())) {
+                return predecessor;
+            }
+            close();
+            primary = candidate;
+            connection = opened;
+            opened = null;
+            return state;
+        } finally {
+            if (opened != null) {
+                opened.close();
+            }
+        }
+    }
+
+    private SourceState verify(Address server, RespConnection to) throws ProblemException {
+        SourceState state = SourceState.read(server, to);
+        if (connector.source().mode().equals("Cluster")) {
+            try {
+                Slots.verify(server, to.call("CLUSTER", "NODES").text(), slots);
+            } catch (IOException e) {
+                throw ProblemException.of(server, "CLUSTER NODES", e);
+            }
+        }
+        return state;
+    }
+
+    /** Closes the connection. The next observation opens a new one. */
+    @Override
+    public void close() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.redtier.relay.source;
+
+import io.redtier.relay.api.RelayStatus.Reason;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+
+/** Compares the slots of a primary in a Redis Cluster with the slots that the copy was started with. Pure. */
+final class Slots {
+    private static final int COUNT = 16384;
+    private static final int FIRST_SLOT_COLUMN = 8;
+
+    private Slots() {}
+
+    /** Returns the lowest slot of a text such as {@code 0-5460,6000}. */
+    static int first(String slots) {
+        return parse(List.of(slots.split(","))).nextSetBit(0);
+    }
+
+    /**
+     * Requires that a server is the primary of exactly the expected slots, and migrates none.
+     *
+     * @param nodes the server's reply to CLUSTER NODES
+     */
+    static void verify(Address server, String nodes, String expected) throws ProblemException {
+        List<String> myself = nodes.lines()
+                .map(line -> Arrays.asList(line.split(" ")))
+                .filter(columns -> columns.size() >= FIRST_SLOT_COLUMN
+                        && columns.get(2).contains("myself")
+                        && columns.get(2).contains("master"))
+                .findFirst()
+                .orElseThrow(() -> SourceState.notPrimary(server));
+        List<String> slots = myself.subList(FIRST_SLOT_COLUMN, myself.size());
+        if (slots.stream().anyMatch(slot -> slot.startsWith("["))
+                || !parse(slots).equals(parse(List.of(expected.split(","))))) {
+            throw new ProblemException(
+                    Reason.SlotsChanged,
+                    "Slots have moved on the source. Move them back, or recreate this RedisCluster to copy the new"
+                            + " layout. Expected on one shard: " + expected);
+        }
+    }
+
+    private static BitSet parse(List<String> ranges) {
+        BitSet slots = new BitSet(COUNT);
+        for (String range : ranges) {
+            String[] ends = range.strip().split("-", 2);
+            slots.set(Integer.parseInt(ends[0]), Math.min(COUNT, Integer.parseInt(ends[ends.length - 1]) + 1));
+        }
+        return slots;
+    }
+}
