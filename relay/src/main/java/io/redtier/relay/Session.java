@@ -1,5 +1,6 @@
 package io.redtier.relay;
 
+import io.redtier.relay.api.RelayClient;
 import io.redtier.relay.api.RelayConfig;
 import io.redtier.relay.api.RelayConfig.Target;
 import io.redtier.relay.resp.RespConnection;
@@ -10,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +24,11 @@ final class Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final int MAX_HANDSHAKE_BYTES = 4096;
     private static final String OK = "+OK\r\n";
+    /** In Cluster mode, the nodes redirect the writes of clients to the relay. */
+    private static final String READ_ONLY =
+            "-READONLY This RedisCluster follows a source, and accepts writes after its promotion.\r\n";
+
+    private static final Set<String> KEY_USERS = Set.of("redtier-replication", RelayClient.USER);
 
     private enum Role {
         ANONYMOUS,
@@ -62,9 +70,9 @@ final class Session {
             return "+PONG\r\n";
         }
         if (is(command, 0, "AUTH") && command.size() > 1) {
-            return authenticate(command.get(command.size() - 1));
+            return authenticate(command.size() > 2 ? command.get(1) : "default", command.get(command.size() - 1));
         }
-        if (role == Role.ANONYMOUS) {
+        if (role == Role.ANONYMOUS && Stream.of("REPLCONF", "PSYNC", "RELAY").anyMatch(name -> is(command, 0, name))) {
             return "-NOAUTH Authentication required.\r\n";
         }
         if (role == Role.NODE && is(command, 0, "REPLCONF")) {
@@ -81,19 +89,21 @@ final class Session {
                 return apply(command.get(2));
             }
         }
-        return "-ERR This is a Redtier relay, which only serves replication.\r\n";
+        return READ_ONLY;
     }
 
-    private String authenticate(String password) {
+    private String authenticate(String user, String password) {
         Target target = relay.config().target();
         String hash = RelayConfig.hash(password);
         if (matches(hash, RelayConfig.hash(target.operatorKey()))) {
             role = Role.OPERATOR;
         } else if (target.nodeKeyHashes().stream().anyMatch(accepted -> matches(hash, accepted))) {
             role = Role.NODE;
+        } else if (KEY_USERS.contains(user)) {
+            LOG.warn("{} presented an unknown key for {}", connection.peer(), user);
+            return "-WRONGPASS The relay does not know this key.\r\n";
         } else {
-            LOG.warn("{} presented an unknown replication key", connection.peer());
-            return "-WRONGPASS The relay does not know this replication key.\r\n";
+            return READ_ONLY;
         }
         authenticated.run();
         return OK;

@@ -7,6 +7,9 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** The operator's connection to a relay. Must be closed; not thread-safe. */
 public final class RelayClient implements AutoCloseable {
+    /** The user that the operator authenticates as. */
+    public static final String USER = "redtier-operator";
+
     private final RespConnection connection;
 
     private RelayClient(RespConnection connection) {
@@ -23,7 +26,7 @@ public final class RelayClient implements AutoCloseable {
             throws IOException {
         RespConnection connection = RespConnection.open(host, port, tls, timeout);
         try {
-            connection.call("AUTH", operatorKey);
+            connection.call("AUTH", USER, operatorKey);
             return new RelayClient(connection);
         } catch (IOException e) {
             connection.close();

@@ -1,0 +1,178 @@
+package io.redtier.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.relay.api.RelayConfig.Login;
+import io.redtier.relay.api.RelayStatus.Reason;
+import io.redtier.relay.api.RelayStatus.State;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import redis.clients.jedis.Jedis;
+
+/** Sources that cannot be copied, and links that break. */
+@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+class RelayFaultsIT extends RelayFixture {
+
+    private Server filled(String... configuration) throws IOException {
+        Server primary = redis(configuration);
+        primary.run("DEBUG POPULATE 1000");
+        source = standalone(primary, null);
+        return primary;
+    }
+
+    @Test
+    void reportsThatPsyncIsDisabledOrDenied() throws IOException {
+        filled("rename-command PSYNC \"\"");
+        startRelay();
+        Server follower = follower(PORT);
+        assertThat(awaitProblem(0, Reason.ReplicationDenied).message()).contains("PSYNC", "spec.restoreFrom");
+
+        Server restricted = filled("user copy on >secret +psync +info");
+        source = standalone(restricted, new Login("copy", "secret"));
+        applyConfig();
+        await().until(() -> status(0).problem().message().contains("REPLCONF"));
+        restricted.run("ACL SETUSER copy +replconf");
+        awaitInSync(0, restricted, follower);
+    }
+
+    @Test
+    void continuesWithoutASnapshotAfterItsOwnRestart() throws IOException {
+        Server primary = filled("repl-diskless-sync no");
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+
+        stopRelay();
+        primary.run("SET meanwhile 1");
+        startRelay();
+
+        awaitInSync(0, primary, follower);
+        assertThat(primary.info("sync_full")).isEqualTo("1");
+    }
+
+    @Test
+    void protectsACopyOfWhichItHasNoMemo() throws IOException {
+        Server primary = filled();
+        startRelay();
+        Server follower = follower(PORT);
+        primary.run("SET later 1");
+        awaitInSync(0, primary, follower);
+        primary.run("SET even-later 1");
+        awaitInSync(0, primary, follower);
+
+        stopRelay();
+        primary.close();
+        primary.start();
+        startRelay();
+
+        awaitProblem(0, Reason.ResyncNeedsApproval);
+        assertThat(follower.keys()).isEqualTo(1002);
+    }
+
+    @Test
+    void followsASourceThatRestartsWithItsData() throws IOException {
+        Server primary = filled("appendonly yes");
+        primary.run("BGREWRITEAOF");
+        await().until(() -> primary.info("aof_rewrite_in_progress").equals("0"));
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+
+        primary.close();
+        awaitProblem(0, Reason.SourceUnreachable);
+        long lag = status(0).lagMillis();
+        await().until(() -> status(0).lagMillis() > lag);
+        primary.start();
+        primary.run("SET later 1");
+
+        awaitInSync(0, primary, follower);
+        assertThat(follower.keys()).isEqualTo(1001);
+    }
+
+    @Test
+    void keepsTheCopyWhenATransferIsTruncatedOrTooNew() throws IOException {
+        Server primary = filled("rdbcompression no");
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+        stopRelay();
+        primary.run("DEBUG POPULATE 2000 more 1000");
+        primary.run("CONFIG SET rdb-key-save-delay 50000 repl-backlog-size 16384");
+        for (int i = 0; i < 3; i++) {
+            primary.run(jedis -> jedis.set("overflows-the-backlog", "x".repeat(100_000)));
+        }
+
+        startRelay();
+        await().until(() -> status(0).links().stream().anyMatch(link -> link.state() == State.Copying));
+        target = target(null, 9, 0);
+        primary.run("CONFIG SET rdb-key-save-delay 0");
+        primary.run("CLIENT KILL TYPE replica");
+        awaitProblem(0, Reason.TransferFailed);
+        applyConfig();
+        assertThat(follower.keys()).isEqualTo(1000);
+
+        assertThat(awaitProblem(0, Reason.RdbVersionTooNew).message()).contains("RDB version");
+        assertThat(follower.keys()).isEqualTo(1000);
+
+        target = target(null, 99, 0);
+        applyConfig();
+        awaitInSync(0, primary, follower);
+    }
+
+    @Test
+    void stopsWhileTheSourceIsLargerThanTheTarget() throws IOException {
+        Server primary = filled();
+        target = target(null, 0, 4 << 20);
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+
+        primary.run("DEBUG POPULATE 100 large 100000");
+        assertThat(awaitProblem(0, Reason.SourceTooLarge).message()).contains("can hold 4Mi");
+        await().until(() -> status(0).links().isEmpty());
+        assertThat(follower.keys()).isEqualTo(1000);
+    }
+
+    @Test
+    void leavesWhatAStalledNodeDoesNotReadAtTheSource() throws IOException {
+        Server primary = filled("client-output-buffer-limit replica 0 0 0");
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+
+        follower.signal("STOP");
+        String megabyte = "x".repeat(1 << 20);
+        primary.run(jedis -> {
+            for (int i = 0; i < 128; i++) {
+                jedis.set("large", megabyte);
+            }
+        });
+        await().until(() -> status(0).links().get(0).lagMillis() > 2000);
+
+        assertThat(status(0).links().get(0).lagBytes()).isGreaterThan(100L << 20);
+        assertThat(Long.parseLong(primary.info("mem_total_replication_buffers")))
+                .isGreaterThan(48L << 20);
+        follower.signal("CONT");
+        awaitInSync(0, primary, follower);
+    }
+
+    @Test
+    void doesNotSatisfyAWaitInPlaceOfTheSourcesReplica() throws IOException {
+        Server primary = filled();
+        Server replica = redis("replicaof " + primary.host + " " + Server.PORT);
+        await().until(() -> primary.info("slave0").contains("state=online"));
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+
+        replica.signal("STOP");
+        try (Jedis client = new Jedis(primary.host, Server.PORT, 60_000)) {
+            client.set("lock", "held");
+            awaitInSync(0, primary, follower);
+            assertThat(client.waitReplicas(1, 1500)).isZero();
+            replica.signal("CONT");
+            assertThat(client.waitReplicas(1, 50_000)).isPositive();
+        }
+    }
+}

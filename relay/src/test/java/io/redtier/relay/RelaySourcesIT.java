@@ -1,0 +1,177 @@
+package io.redtier.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.redtier.relay.api.RelayConfig.Login;
+import io.redtier.relay.api.RelayConfig.Shard;
+import io.redtier.relay.api.RelayConfig.Source;
+import io.redtier.relay.api.RelayConfig.Tls;
+import io.redtier.relay.api.RelayStatus.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
+
+/** Sources in each mode, with TLS, and in other versions. */
+@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+class RelaySourcesIT extends RelayFixture {
+
+    @Test
+    void followsASentinelFailoverAndIsNeverPromoted() throws IOException {
+        Server primary = redis();
+        primary.run("DEBUG POPULATE 1000");
+        Server replica = redis("replicaof " + primary.host + " " + Server.PORT, "replica-priority 200");
+        await().until(() -> replica.info("master_link_status").equals("up"));
+        String sentinelHost = Server.loopbackAddress(); // Nothing listens here.
+        source = standalone(primary, null);
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+        Server sentinel = redis(
+                "sentinel monitor old " + primary.host + " " + Server.PORT + " 1",
+                "sentinel down-after-milliseconds old 2000",
+                "sentinel failover-timeout old 5000",
+                "user copy on >secret +sentinel|get-master-addr-by-name");
+        List<String> endpoints = List.of(sentinelHost + ":26379", sentinel.address());
+        source = new Source("Sentinel", endpoints, null, "other", new Login("copy", "secret"), null);
+        applyConfig();
+        assertThat(awaitProblem(0, Reason.SourceNotPrimary).message()).contains("primaryName");
+        source = new Source("Sentinel", endpoints, null, "old", new Login("copy", "secret"), null);
+        applyConfig();
+        await().until(() -> sentinel.info("master0").contains("slaves=2"));
+
+        primary.close();
+        await().until(() -> replica.info("role").equals("master"));
+        replica.run("SET after-the-failover 1");
+
+        awaitInSync(0, replica, follower);
+        assertThat(status(0).primary()).isEqualTo(replica.address());
+        assertThat(follower.info("master_host")).isEqualTo(host);
+    }
+
+    @Test
+    void followsAClusterFailoverAndStopsWhenSlotsMove() throws IOException {
+        Server first = redis("cluster-enabled yes");
+        Server second = redis("cluster-enabled yes");
+        Server replica = redis("cluster-enabled yes");
+        first.run("CLUSTER ADDSLOTSRANGE 0 8191");
+        second.run("CLUSTER ADDSLOTSRANGE 8192 16383");
+        first.run("CLUSTER MEET " + second.host + " 6379");
+        first.run("CLUSTER MEET " + replica.host + " 6379");
+        String firstId = first.ask(Jedis::clusterMyId);
+        await().untilAsserted(() -> replica.run("CLUSTER REPLICATE " + firstId));
+        for (Server node : List.of(first, second, replica)) {
+            await().until(() -> node.ask(Jedis::clusterInfo).contains("cluster_state:ok")
+                    && node.ask(Jedis::clusterNodes).contains("slave"));
+        }
+        first.run("SET b 1");
+        second.run("SET a 1");
+        source = new Source("Cluster", List.of(first.address()), null, null, null, null);
+        shards = List.of(new Shard(PORT, "0-8191", null), new Shard(PORT + 1, "8192-16383", null));
+        startRelay();
+        Server firstCopy = follower(PORT);
+        Server secondCopy = follower(PORT + 1);
+        awaitInSync(0, first, firstCopy);
+        awaitInSync(1, second, secondCopy);
+
+        // The only endpoint is lost, so the relay has to ask the nodes that it has discovered.
+        await().until(() -> replica.keys() == 1);
+        first.close();
+        replica.run("CLUSTER FAILOVER TAKEOVER");
+        await().untilAsserted(() -> replica.run("SET {b}2 1"));
+        awaitInSync(0, replica, firstCopy);
+
+        String replicaId = replica.ask(Jedis::clusterMyId);
+        await().untilAsserted(() -> second.run("CLUSTER SETSLOT 9000 MIGRATING " + replicaId));
+        assertThat(awaitProblem(1, Reason.SlotsChanged).message()).contains("8192-16383");
+        await().until(() -> status(1).links().isEmpty());
+        second.run("SET {a}2 1");
+        second.run("CLUSTER SETSLOT 9000 STABLE");
+        awaitInSync(1, second, secondCopy);
+
+        second.run("CLUSTER DELSLOTS 9000");
+        awaitProblem(1, Reason.SlotsChanged);
+    }
+
+    @Test
+    void usesTlsOnBothSidesAndVerifiesTheSource() throws IOException {
+        Server primary = redis();
+        primary.run("DEBUG POPULATE 10000");
+        Path ofSource = certificate("source", primary.host);
+        Path ofTarget = certificate("target", host);
+        primary.run("CONFIG SET tls-cert-file %1$s/tls.crt tls-key-file %1$s/tls.key tls-ca-cert-file %1$s/tls.crt"
+                        .formatted(ofSource)
+                + " tls-auth-clients yes tls-port 6380");
+        String own = Files.readString(ofSource.resolve("tls.crt"));
+        String key = Files.readString(ofSource.resolve("tls.key"));
+        List<String> endpoints = List.of(primary.host + ":6380");
+        String otherCa = Files.readString(ofTarget.resolve("tls.crt"));
+        source = new Source("Standalone", endpoints, null, null, null, new Tls(otherCa, own, key));
+        target = target(ofTarget, 0, 0);
+        startRelay();
+        Server follower = follower(
+                "redis-server",
+                PORT,
+                "tls-replication yes",
+                "tls-cert-file " + ofTarget.resolve("tls.crt"),
+                "tls-key-file " + ofTarget.resolve("tls.key"),
+                "tls-ca-cert-file " + ofTarget.resolve("tls.crt"));
+        assertThat(awaitProblem(0, Reason.SourceUnreachable).message()).contains("spec.tls");
+
+        source = new Source("Standalone", endpoints, null, null, null, new Tls(own, own, key));
+        applyConfig();
+        awaitInSync(0, primary, follower);
+        primary.run("SET later 1");
+        awaitInSync(0, primary, follower);
+    }
+
+    private Path certificate(String name, String address) throws IOException {
+        Path files = Files.createDirectory(directory.resolve(name));
+        Process openssl = new ProcessBuilder(("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
+                                + " -keyout tls.key -out tls.crt -subj /CN=" + name + " -addext subjectAltName=IP:"
+                                + address)
+                        .split(" "))
+                .directory(files.toFile())
+                .start();
+        assertThat(openssl.onExit().join().exitValue()).isZero();
+        return files;
+    }
+
+    /** Both sides enable the replication that uses a second connection, which the relay must not pass on. */
+    @ParameterizedTest
+    @CsvSource({
+        "valkey-8.0, dual-channel-replication-enabled yes",
+        "valkey-9.1, dual-channel-replication-enabled yes",
+        "redis-8.0, repl-rdb-channel yes",
+        "redis-8.8, repl-rdb-channel yes"
+    })
+    void copiesOtherServersButNotToAnOlderOne(String name, String twoConnections) throws IOException {
+        Path program = Path.of(
+                        Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier"),
+                        "tools/servers",
+                        name,
+                        "bin/redis-server")
+                .toAbsolutePath();
+        assumeTrue(Files.exists(program), "no " + name + " here; ./redtier test --versions fetches it on Debian");
+        Server primary = server(program.toString(), twoConnections);
+        primary.run("DEBUG POPULATE 1000");
+        source = standalone(primary, null);
+        startRelay();
+        Server follower = follower(program.toString(), PORT, twoConnections);
+        awaitInSync(0, primary, follower);
+        primary.run("SET later 1");
+        awaitInSync(0, primary, follower);
+
+        target = target(null, 10, 0);
+        applyConfig();
+        follower(PORT);
+        awaitProblem(0, Reason.RdbVersionTooNew);
+    }
+}
