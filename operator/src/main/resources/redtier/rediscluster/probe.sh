@@ -80,6 +80,12 @@ serves() {
   exit 0
 }
 
+# Whether the RedisCluster follows a source.
+is_following() {
+  [ ! -r "$config/start.env" ] || . "$config/start.env"
+  [ "${FOLLOWING:-}" = yes ]
+}
+
 # unready ANSWER WHY
 unready() {
   case $1 in
@@ -101,6 +107,8 @@ if [ "$2" = sentinel ]; then
       answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
       ;;
   esac
+  # Until the promotion there is no primary to monitor.
+  if [ -z "$answer" ] && is_following && [ "$(cli "$POD_IP" "$port" PING)" = PONG ]; then serves; fi
   unready "$answer" "names no primary: $(echo "$answer" | head -n 1)"
 fi
 
@@ -152,6 +160,8 @@ case $state in
   *role:master*) serves ;;
   *master_link_status:up*) ;;
   *)
+    # A complete copy stays readable while its source is gone. Redis reports -1 if the link has never been up.
+    case $state in *master_link_down_since_seconds:[0-9]*) if is_following; then serves; fi ;; esac
     unready "$state" "not connected to its primary: $(echo "$state" | tr -d '\r' \
       | grep -E '^master_(host|link_status|sync_in_progress):' | xargs)"
     ;;

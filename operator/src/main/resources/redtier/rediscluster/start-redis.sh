@@ -8,10 +8,12 @@
 #  - sentinels name another address, and a primary of this cluster answers there: start as its replica;
 #  - else: start parked, as a replica of an address where nothing listens. A parked node refuses to serve replicas.
 #    It joins the primary as soon as sentinels name one; when they can't, the operator compares the nodes and decides.
+# While the RedisCluster follows a source, every node starts parked, also in Standalone mode. Only the operator connects a node
+# to the source, because FOLLOWING can be outdated after the promotion.
 set -eu
 umask 077
 . "$(dirname "$0")/common.sh"
-. "$config/start.env" # REPLICAS, SENTINELS, GATE_SECONDS, MAXMEMORY_PERCENT, FORMED
+. "$config/start.env" # REPLICAS, SENTINELS, GATE_SECONDS, MAXMEMORY_PERCENT, FORMED, FOLLOWING
 . "$(dirname "$0")/volume.sh"
 . "$(dirname "$0")/snapshot.sh"
 
@@ -65,7 +67,7 @@ fi
 served=$FORMED
 open_volume
 follow=""
-if [ "$REPLICAS" -gt 0 ]; then
+if [ "$REPLICAS" -gt 0 ] || [ "${FOLLOWING:-}" = yes ]; then
   wait_for_failover
   follow=$(to_follow)
   log "starts as a replica of $follow"

@@ -48,7 +48,7 @@ public class SourceSpec {
     private Promotion promote;
 
     @JsonPropertyDescription("CPU and memory of the relay, which forwards the replication stream of the source."
-            + " Default: requests of 100m CPU and 128Mi, and a limit of 512Mi.")
+            + " Default: the resources of an injected sidecar.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements resources;
 }

@@ -27,7 +27,7 @@ public class SourceStatus {
     @JsonPropertyDescription("IP address of the relay's Service, from which the Redis nodes replicate.")
     private String relayAddress;
 
-    @JsonPropertyDescription("Bytes of snapshots and writes that the relay has forwarded since it started.")
+    @JsonPropertyDescription("Bytes of the source's snapshot that the Redis nodes have received.")
     private Long bytesCopied;
 
     @JsonPropertyDescription("Estimated number of seconds until the copy is complete. Only in the phase Copying.")
@@ -58,4 +58,7 @@ public class SourceStatus {
 
     @JsonPropertyDescription("Number of milliseconds for which the promotion paused writes. Only with StopWrites.")
     private Long writePauseMillis;
+
+    @JsonPropertyDescription("Number of write commands that each primary of the source had run at the promotion.")
+    private String writeCounters;
 }

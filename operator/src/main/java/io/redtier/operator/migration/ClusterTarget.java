@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.rediscluster.model.PromotionRecord;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
@@ -48,13 +49,7 @@ record ClusterTarget(
 
     /** For a RedisCluster that was deleted, its last known status decides. */
     static boolean isCommitted(KubernetesClient client, RedisCluster cluster) {
-        RedisCluster current = client.resources(RedisCluster.class)
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withName(cluster.getMetadata().getName())
-                .get();
-        boolean exists = current != null
-                && current.getMetadata().getUid().equals(cluster.getMetadata().getUid());
-        return Migration.source(exists ? current : cluster).getPromotedAt() != null;
+        return Migration.source(cluster).getPromotedAt() != null || PromotionRecord.exists(client, cluster);
     }
 
     @Override

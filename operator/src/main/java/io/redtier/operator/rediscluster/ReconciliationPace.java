@@ -17,7 +17,8 @@ record ReconciliationPace(Duration resync, Duration retry) {
                 .filter(error -> !error.reason().equals(BlockingErrors.APPLY_FAILED))
                 .isPresent();
         // As long as there are no pods, nothing can happen to them; later they are followed whatever the spec says.
-        boolean settled = found.isHealthy() && !found.rollingOut()
+        boolean complete = found.observation().isReadOnlyCopy() ? found.isComplete() : found.isHealthy();
+        boolean settled = complete && !found.rollingOut()
                 || waitsForAPerson
                         && (found.isHealthy()
                                 || found.nodes().stream()

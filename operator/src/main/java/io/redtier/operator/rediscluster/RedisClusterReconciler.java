@@ -14,7 +14,9 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.OperatorConfig.RedisClusterSettings;
+import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.leaderelection.LeadershipAware;
+import io.redtier.operator.migration.Migration;
 import io.redtier.operator.rediscluster.PlanStep.Executed;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
@@ -32,6 +34,9 @@ import io.redtier.operator.rediscluster.externalaccess.ExternalGateway;
 import io.redtier.operator.rediscluster.externalaccess.ExternalNetworkPolicy;
 import io.redtier.operator.rediscluster.externalaccess.ExternalSecret;
 import io.redtier.operator.rediscluster.externalaccess.ExternalService;
+import io.redtier.operator.rediscluster.follow.FollowReport;
+import io.redtier.operator.rediscluster.follow.FollowStep;
+import io.redtier.operator.rediscluster.follow.RecordStore;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -182,6 +187,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private final ResourceStep resources;
     private final AccessStep access;
     private final BackupStep backups;
+    private final FollowStep follow;
     private final AutoscalingStep autoscaling;
     private final MinorUpgradeStep upgrades;
     private final RolloutStep rollout;
@@ -212,6 +218,8 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             Clock clock,
             OperatorConfig operator,
             InjectionSettings images,
+            Migration migration,
+            NamespaceLimitsCache limits,
             @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
         this.settings = operator.rediscluster();
         this.pace = new ReconciliationPace(settings.resync(), settings.retry());
@@ -237,6 +245,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 clock,
                 settings.fileRefresh());
         this.backups = new BackupStep(memory, images, clock);
+        this.follow = new FollowStep(memory, migration, execution, secrets, images, limits, clock);
         this.autoscaling = new AutoscalingStep(memory, clock, peaks);
         this.upgrades = new MinorUpgradeStep(clock, operator.lease().namespace());
         this.rollout = new RolloutStep(memory, rejected, clock, settings.progressDeadline());
@@ -245,6 +254,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             memory.drop(deleted.getMetadata().getUid());
             observer.disconnect(deleted.getMetadata().getUid());
             report.removeMetrics(deleted);
+            follow.forget(deleted);
         });
         this.hasObserved = memory.slot();
     }
@@ -257,6 +267,9 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     private UpdateControl<RedisCluster> steps(RedisCluster cluster, Context<RedisCluster> context) {
         sentinels.stopFollowingIfPaused(cluster);
+        Optional<RecordStore> source = FollowStep.records(cluster, context);
+        source.flatMap(records -> FollowStep.recall(cluster, records))
+                .ifPresent(status -> report.correct(cluster, status, context));
         EffectiveSpec spec =
                 EffectiveSpec.resolve(cluster, certificates.firstExpiry(cluster), clock.instant(), context);
         spec.applyTo(cluster);
@@ -273,12 +286,18 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         AutoscalingStep.Report scaled = autoscaling.apply(cluster, configured, state, context);
         MinorUpgradeStep.Report upgraded =
                 upgrades.apply(cluster, spec.requestedVersion(), state, spec.window(), context);
-        StatusContext details =
-                accessible.with(backedUp.schedule(), backedUp.restore()).with(scaled, upgraded);
+        FollowReport followed = source.map(
+                        records -> follow.apply(cluster, records, state, configured.credentials(), context))
+                .orElse(FollowReport.NONE);
+        StatusContext details = accessible
+                .with(backedUp.schedule(), backedUp.restore())
+                .with(scaled, upgraded)
+                .with(followed);
 
-        Executed executed = plan.execute(cluster, state, configured, details, relabeled, context);
+        ClusterState planned = followed.promoted() ? state.withoutSteps() : state;
+        Executed executed = plan.execute(cluster, planned, configured, details, relabeled, context);
         listenToSentinels(cluster, configured, state);
-        return conclude(cluster, configured, executed, details, context);
+        return conclude(cluster, configured, executed, details, followed.retryAfter(), context);
     }
 
     private void listenToSentinels(RedisCluster cluster, Observed observed, ClusterState state) {
@@ -296,10 +315,14 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             Observed observed,
             Executed executed,
             StatusContext details,
+            Optional<Duration> retryAfter,
             Context<RedisCluster> context) {
         List<Step> done = observed.configured().with(executed.outcome().done()).done();
         UpdateControl<RedisCluster> control = report.conclude(cluster, executed.state(), done, details)
-                .rescheduleAfter(executed.outcome().goesOn() ? AT_ONCE : pace.next(executed.state()));
+                .rescheduleAfter(
+                        executed.outcome().goesOn()
+                                ? AT_ONCE
+                                : retryAfter.orElseGet(() -> pace.next(executed.state())));
         if (context.getPrimaryCache().get(ResourceID.fromResource(cluster)).isEmpty()) {
             // Deleted meanwhile: what this look began anew would never be told to end.
             sentinels.onResourceDeleted(cluster);

@@ -58,9 +58,14 @@ public final class ClusterNames {
         return primary(cluster) + "-restore";
     }
 
-    /** Deployment, Service, Secret and NetworkPolicy of the relay, and the ConfigMap that records the copy's progress. */
+    /** Deployment, Service, Secret and NetworkPolicy of the relay, through which Redis nodes copy a source. */
     public static String relay(RedisCluster cluster) {
         return primary(cluster) + "-relay";
+    }
+
+    /** ConfigMap that records the start of the copy and the promotion. */
+    public static String sourceRecord(RedisCluster cluster) {
+        return primary(cluster) + "-source";
     }
 
     public static String configMap(RedisCluster cluster) {

@@ -140,6 +140,7 @@ public record ClusterObservation(
             RollingUpdate rollingUpdate, MaintenanceWindow window, Duration deadline, Instant now) {
         Next next = rollingUpdate
                 .brokenSentinels(quorum.cutOff(), groups)
+                .or(() -> rollingUpdate.emptyPods(awaitingCopy()))
                 .orElseGet(() -> rollingUpdate.next(isCalm(), whole, loading(), groups, sole));
         Predicate<Step> waits = step -> window.holds(step)
                 && !(rollingUpdate.restartsSentinel(step) && window.allows(Disruption.SENTINEL_RESTART));
@@ -184,7 +185,7 @@ public record ClusterObservation(
 
     /** The same with the failover that a person asks for, once there is nothing else to do. */
     public ClusterObservation with(Optional<FailoverRequest> request) {
-        return request.filter(one -> isCalm())
+        return request.filter(one -> isCalm() && !isReadOnlyCopy())
                 .flatMap(one -> one.step(groups))
                 .map(step -> with(List.of(step), later, approvalNeeded))
                 .orElse(this);
@@ -203,7 +204,16 @@ public record ClusterObservation(
                 approvalNeeded);
     }
 
+    ClusterObservation with(SourceCopy newCopy) {
+        return with(plan.steps(), later, approvalNeeded, Optional.of(newCopy));
+    }
+
     private ClusterObservation with(List<Step> steps, List<Step> newLater, Optional<Problem> newApproval) {
+        return with(steps, newLater, newApproval, copy);
+    }
+
+    private ClusterObservation with(
+            List<Step> steps, List<Step> newLater, Optional<Problem> newApproval, Optional<SourceCopy> newCopy) {
         return new ClusterObservation(
                 nodes,
                 new Plan(plan.primary(), steps, plan.problems()),
@@ -220,7 +230,20 @@ public record ClusterObservation(
                 sole,
                 newLater,
                 newApproval,
-                copy);
+                newCopy);
+    }
+
+    /** Returns whether the Redis nodes hold the copy of a source and accept no writes. */
+    public boolean isReadOnlyCopy() {
+        return copy.filter(found -> !found.promoted()).isPresent();
+    }
+
+    /** Returns the names of the pods that have not received the source's data yet, and are not ready until then. */
+    private Set<String> awaitingCopy() {
+        return nodes.stream()
+                .filter(node -> isReadOnlyCopy() && node.isBlank())
+                .map(NodeView::pod)
+                .collect(Collectors.toSet());
     }
 
     /** A scale-in that is refused for want of memory may need new pods to have more of it. */
@@ -252,7 +275,9 @@ public record ClusterObservation(
     /** Names of the pods that read their data set from disk or from their primary, which may take any time. */
     public Set<String> loading() {
         return nodes.stream()
-                .filter(node -> node.state() == State.LOADING || node.data().copying())
+                .filter(node -> node.state() == State.LOADING
+                        || node.data().copying()
+                        || isReadOnlyCopy() && node.isUp() && !node.data().linkUp())
                 .map(NodeView::pod)
                 .collect(Collectors.toSet());
     }
@@ -295,6 +320,12 @@ public record ClusterObservation(
 
     /** @param dataReplicas number of data pods that the StatefulSet is to have so far; 0 while there is none */
     public static ClusterObservation of(RedisCluster cluster, ClusterView view, int dataReplicas) {
+        return Following.hasCopy(cluster)
+                ? FollowerObservation.of(cluster, view, dataReplicas)
+                : withPrimary(cluster, view, dataReplicas);
+    }
+
+    static ClusterObservation withPrimary(RedisCluster cluster, ClusterView view, int dataReplicas) {
         TopologySpec spec = ClusterSpec.topology(cluster);
         Plan plan = ScaleIn.relocateFirst(Planner.plan(view, spec), view, spec);
         ScaleIn scaleIn = new ScaleIn(view, spec, plan.primary(), dataReplicas);

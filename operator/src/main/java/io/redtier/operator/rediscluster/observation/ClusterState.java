@@ -41,6 +41,11 @@ public record ClusterState(
         return new ClusterState(error, rollout, observation, readyPods, failed, barrierNow);
     }
 
+    /** Returns the same state with the steps of its plan postponed. */
+    public ClusterState withoutSteps() {
+        return new ClusterState(error, rollout, observation.withhold(plan().steps()), readyPods, failure, barrier);
+    }
+
     public List<NodeView> nodes() {
         return observation.nodes();
     }
@@ -84,6 +89,9 @@ public record ClusterState(
 
     /** Whether the primary, or all primaries, of the cluster are ready. */
     public boolean serves() {
+        if (observation.isReadOnlyCopy()) {
+            return false;
+        }
         return observation.ownership().isEmpty()
                 ? primary().filter(node -> readyPods.contains(node.pod())).isPresent()
                 : servingShards().stream()
@@ -100,8 +108,12 @@ public record ClusterState(
     }
 
     public boolean isHealthy() {
-        return serves()
-                && shortcomings().isEmpty()
+        return serves() && isComplete();
+    }
+
+    /** Returns whether the topology lacks nothing and all pods are ready, even if it is a read-only copy. */
+    public boolean isComplete() {
+        return shortcomings().isEmpty()
                 && plan().steps().isEmpty()
                 && plan().problems().isEmpty()
                 && failure.isEmpty()

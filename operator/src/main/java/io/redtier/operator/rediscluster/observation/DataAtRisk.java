@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
@@ -28,7 +29,8 @@ final class DataAtRisk {
 
     private static Optional<String> of(RedisCluster cluster, NodeView node) {
         boolean isReplica = node.isUp() && node.data().role() == Role.REPLICA;
-        if (isReplica) {
+        // A copy that is cut off from its source may be the last one.
+        if (isReplica && (node.data().linkUp() || !Following.hasCopy(cluster))) {
             return Optional.empty();
         }
         if (ClusterSpec.isPersistent(cluster)) {

@@ -100,6 +100,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                 + (Restoration.isUnderWay(cluster)
                         ? "STORE=" + ClusterNames.host(cluster, ClusterNames.restore(cluster)) + "\n"
                         : "")
+                + (Following.isFollowing(cluster) ? "FOLLOWING=yes\n" : "")
                 + peers(cluster, dataPods);
     }
 

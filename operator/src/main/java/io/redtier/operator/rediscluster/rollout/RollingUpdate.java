@@ -136,6 +136,15 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         return steps.isEmpty() || groups.isEmpty() ? Optional.empty() : Optional.of(Next.of(steps));
     }
 
+    /** Returns the restart of those outdated Redis pods that hold no data and serve no client; empty if there are none. */
+    public Optional<Next> emptyPods(Set<String> empty) {
+        List<Step> steps = data.outdated().stream()
+                .filter(pod -> !pod.terminating() && empty.contains(pod.name()))
+                .<Step>map(pod -> new Restart(pod, true, "the pod has an outdated template and holds no data yet"))
+                .toList();
+        return steps.isEmpty() ? Optional.empty() : Optional.of(Next.of(steps));
+    }
+
     /** Returns whether {@code step} replaces a sentinel pod. */
     public boolean restartsSentinel(Step step) {
         return step instanceof Restart restart && sentinels.pods().contains(restart.pod());

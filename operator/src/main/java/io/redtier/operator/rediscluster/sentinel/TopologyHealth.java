@@ -38,7 +38,7 @@ public final class TopologyHealth {
         return missing;
     }
 
-    private static Optional<String> lack(NodeView node, NodeView primary) {
+    static Optional<String> lack(NodeView node, NodeView primary) {
         return silence(node)
                 .or(() -> !node.replicates(primary)
                         ? Optional.of("does not replicate from " + primary.pod())
@@ -48,7 +48,7 @@ public final class TopologyHealth {
     }
 
     /** Why it can't be asked; empty when it can. */
-    private static Optional<String> silence(NodeView node) {
+    static Optional<String> silence(NodeView node) {
         return switch (node.state()) {
             case UNUSED, STOPPED -> Optional.of("is not ready");
             case DOWN -> Optional.of("is not ready (Redis is not listening)");

@@ -7,6 +7,7 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.operator.acl.PasswordConsent;
 import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.backup.BackupSchedule;
@@ -98,6 +99,7 @@ public class ClusterEvents {
             }
         }
         all.addAll(directives(done));
+        all.addAll(SourceEvents.between(before, now));
         if (now.getSlotsAssigned() == null) {
             primary(before, now, all);
         } else {
@@ -234,6 +236,9 @@ public class ClusterEvents {
     }
 
     private static String primaryOf(NodeStatus node, RedisClusterStatus now) {
+        if (now.getSource() != null && now.getSource().getPhase() != SourcePhase.Promoted) {
+            return "the source";
+        }
         return node.getShard() == null ? now.getCurrentPrimary() : "the primary of shard " + node.getShard();
     }
 

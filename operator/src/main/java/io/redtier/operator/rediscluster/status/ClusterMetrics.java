@@ -91,7 +91,7 @@ public class ClusterMetrics {
                 backupUnhealthy,
                 List.of(
                         Gauge.builder("redtier.rediscluster.ready", ready, AtomicInteger::get)
-                                .description("1 if clients can write, otherwise 0")
+                                .description("1 if clients can write or the RedisCluster follows a source, otherwise 0")
                                 .tags(tags(cluster))
                                 .register(registry),
                         Gauge.builder("redtier.rediscluster.ready.replicas", replicas, AtomicInteger::get)

@@ -61,9 +61,10 @@ final class StatusBuilder {
         Long generation = cluster.getMetadata().getGeneration();
         RedisClusterStatus status = new RedisClusterStatus();
         status.setObservedGeneration(generation);
-        status.setPhase(phase(cluster, found, before));
+        status.setPhase(SourceConditions.adapt(phase(cluster, found, before), cluster, found, now));
         List<StatusCondition> conditions = new ArrayList<>(ClusterConditions.of(cluster, found, before));
         conditions.replaceAll(condition -> ClusterConditions.unlessLowered(condition, more));
+        conditions.replaceAll(condition -> SourceConditions.adapt(condition, cluster, found, now));
         conditions.addAll(more);
         List<String> values = new ArrayList<>(
                 ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
@@ -91,7 +92,7 @@ final class StatusBuilder {
         if (found.observation().ownership().isPresent()) {
             ShardedStatus.fill(status, found.observation().ownership().get(), found);
         } else {
-            fill(status, primary, found);
+            fill(status, found.observation().isReadOnlyCopy() ? found.plan().primary() : primary, found);
         }
         status.setSelector(selector(cluster));
         status.setEndpoints(endpoints(cluster));

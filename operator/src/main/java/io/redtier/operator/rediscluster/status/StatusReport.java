@@ -12,6 +12,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RestoredStatus;
 import io.redtier.crds.rediscluster.SizingStatus;
+import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.crds.rediscluster.TlsStatus;
 import io.redtier.crds.rediscluster.UpdateStatus;
 import io.redtier.operator.acl.PasswordConsent;
@@ -21,10 +22,12 @@ import io.redtier.operator.backup.RestoreReconciler.Restored;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
+import io.redtier.operator.rediscluster.follow.FollowReport;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.observation.ClusterState;
@@ -97,6 +100,12 @@ public class StatusReport {
         StatusBuilder.unavailable(cluster, found, clock.instant()).ifPresent(status -> write(cluster, status, context));
     }
 
+    /** Writes a corrected status. The reconciliation continues with that status even if the write fails. */
+    public void correct(RedisCluster cluster, RedisClusterStatus status, Context<RedisCluster> context) {
+        write(cluster, status, context);
+        cluster.setStatus(status);
+    }
+
     private static void write(RedisCluster cluster, RedisClusterStatus status, Context<RedisCluster> context) {
         try {
             context.resourceOperations().serverSideApplyPrimaryStatus(withStatusOnly(cluster, status));
@@ -139,13 +148,14 @@ public class StatusReport {
         status.setLastBackup(more.lastBackup());
         status.setBackupSchedule(more.backupSchedule());
         status.setRestored(more.restored());
+        status.setSource(more.source());
         status.setAutoscaling(more.autoscaling());
         status.setUpdate(more.update());
         status.setSizing(more.sizing());
         events.record(cluster, status, done);
         metrics.update(
                 cluster,
-                found.takesWrites(),
+                found.takesWrites() || Following.isFollowing(cluster),
                 status.getReadyReplicas(),
                 Optional.ofNullable(more.tls()).map(tls -> Instant.parse(tls.getNotAfter())));
         metrics.updateBackups(
@@ -225,7 +235,8 @@ public class StatusReport {
             RestoredStatus restored,
             AutoscalingStatus autoscaling,
             UpdateStatus update,
-            SizingStatus sizing) {
+            SizingStatus sizing,
+            SourceStatus source) {
 
         /** @param others conditions that are known already */
         public static StatusContext of(
@@ -267,6 +278,7 @@ public class StatusReport {
                     null,
                     null,
                     null,
+                    null,
                     null);
         }
 
@@ -289,7 +301,8 @@ public class StatusReport {
                     restoration.status(),
                     autoscaling,
                     update,
-                    sizing);
+                    sizing,
+                    source);
         }
 
         /** The same with what the operator has decided by itself. */
@@ -311,7 +324,29 @@ public class StatusReport {
                     restored,
                     scaled.status(),
                     updated.status(),
-                    scaled.sizing());
+                    scaled.sizing(),
+                    source);
+        }
+
+        /** Returns the same context with the progress of following a source. */
+        public StatusContext with(FollowReport followed) {
+            return new StatusContext(
+                    Stream.concat(conditions.stream(), followed.conditions().stream())
+                            .toList(),
+                    bound,
+                    unlabelledPasswords,
+                    doubts,
+                    passwordRotatedAt,
+                    tls,
+                    move,
+                    external,
+                    lastBackup,
+                    backupSchedule,
+                    restored,
+                    autoscaling,
+                    update,
+                    sizing,
+                    followed.status());
         }
 
         private static TlsStatus tls(boolean speaksTls, TlsFiles files) {

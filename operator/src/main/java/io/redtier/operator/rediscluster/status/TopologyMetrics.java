@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -39,7 +40,8 @@ public class TopologyMetrics {
     void update(RedisCluster cluster, RedisClusterStatus now, Set<String> terminating, Instant at) {
         Meters of = meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)));
         of.uncovered.set(uncoveredSlots(now));
-        of.failovers.increment(of.unplanned.count(cluster.getStatus(), now, terminating, at));
+        int successors = of.unplanned.count(cluster.getStatus(), now, terminating, at);
+        of.failovers.increment(Following.hasCopy(cluster) ? 0 : successors);
         of.showPods(now.getNodes().stream()
                 .collect(Collectors.toMap(NodeStatus::getPod, node -> Boolean.TRUE.equals(node.getReady()))));
     }
@@ -53,7 +55,8 @@ public class TopologyMetrics {
 
     /** Nobody misses slots before the RedisCluster has been complete for the first time. */
     private static int uncoveredSlots(RedisClusterStatus now) {
-        return now.getSlotsAssigned() == null || ClusterConditions.isForming(now)
+        boolean following = now.getSource() != null && now.getSource().getPromotedAt() == null;
+        return now.getSlotsAssigned() == null || following || ClusterConditions.isForming(now)
                 ? 0
                 : Slots.COUNT - now.getSlotsAssigned();
     }

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import io.redtier.operator.rediscluster.plan.FollowRelay;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.plan.SentinelView;
@@ -49,6 +50,8 @@ public class StepExecutor {
             }
         } else if (step instanceof Replicate replicate) {
             replicate(replicate, credentials);
+        } else if (step instanceof FollowRelay follow) {
+            followRelay(follow, credentials);
         } else if (step instanceof Monitor monitor) {
             monitor(monitor, credentials);
         } else if (step instanceof Configure configure) {
@@ -69,6 +72,13 @@ public class StepExecutor {
         try (Jedis replica = node(step.node(), credentials)) {
             replica.replicaof(step.primary().ip(), RedisPorts.REDIS);
         }
+    }
+
+    private void followRelay(FollowRelay step, ClusterCredentials credentials) {
+        try (Jedis follower = node(step.node(), credentials)) {
+            follower.replicaof(step.host(), step.port());
+        }
+        step.former().ifPresent(former -> replicate(new Replicate(former, step.node(), step.reason()), credentials));
     }
 
     private void monitor(Monitor step, ClusterCredentials credentials) {

@@ -1,0 +1,61 @@
+package io.redtier.operator.rediscluster.follow;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.Following;
+import java.util.Optional;
+
+/** Reads and writes the {@link SourceRecord} of one RedisCluster during one reconciliation. Not thread-safe. */
+public final class RecordStore {
+
+    private final RedisCluster cluster;
+    private final KubernetesClient client;
+    private Optional<ConfigMap> stored;
+
+    /** Reads the record. Until the promotion is complete it bypasses the cache, whose record could undo a promotion. */
+    RecordStore(RedisCluster cluster, Context<RedisCluster> context) {
+        this.cluster = cluster;
+        this.client = context.getClient();
+        String name = ClusterNames.sourceRecord(cluster);
+        this.stored = Following.hasCopy(cluster)
+                ? Optional.ofNullable(client.configMaps()
+                        .inNamespace(cluster.getMetadata().getNamespace())
+                        .withName(name)
+                        .get())
+                : context.getSecondaryResourcesAsStream(ConfigMap.class)
+                        .filter(map -> map.getMetadata().getName().equals(name))
+                        .filter(map -> map.getData().containsKey(SourceRecord.COMPLETED_AT))
+                        .findFirst();
+    }
+
+    SourceRecord get() {
+        return stored.filter(map -> RelayObjects.isOwned(map, cluster))
+                .map(map -> new SourceRecord(map.getData()))
+                .or(() -> Following.status(cluster).map(SourceRecord::of))
+                .orElse(SourceRecord.EMPTY);
+    }
+
+    /**
+     * Stores a record, unless it is stored already.
+     *
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException also if the record has changed since it was read
+     * @throws FollowException if another object has the name
+     */
+    void put(SourceRecord record) {
+        stored.ifPresent(map -> RelayObjects.requireOwned(map, cluster));
+        if (stored.filter(map -> map.getData().equals(record.entries())).isPresent()) {
+            return;
+        }
+        ConfigMap wanted = new ConfigMapBuilder()
+                .withMetadata(RelayObjects.metadata(cluster, ClusterNames.sourceRecord(cluster)))
+                .withData(record.entries())
+                .build();
+        stored.ifPresent(
+                map -> wanted.getMetadata().setResourceVersion(map.getMetadata().getResourceVersion()));
+        stored = Optional.of(client.resource(wanted).forceConflicts().serverSideApply());
+    }
+}

@@ -1,0 +1,116 @@
+package io.redtier.operator.rediscluster.follow;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.rediscluster.Promotion;
+import io.redtier.crds.rediscluster.SourcePhase;
+import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.operator.rediscluster.model.PromotionRecord;
+import io.redtier.relay.api.RelayStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The decisions about a source that must never be forgotten, as the entries of a ConfigMap. The status repeats them, but
+ * a status can be lost, or be overwritten by an older one. Unknown entries are kept. Immutable.
+ */
+record SourceRecord(Map<String, String> entries) {
+
+    static final SourceRecord EMPTY = new SourceRecord(Map.of());
+
+    static final String STARTED_AT = "started-at";
+    /** The slots of the source's shards, separated by spaces. */
+    static final String SLOTS = "slots";
+
+    static final String RELAY_ADDRESS = "relay-address";
+    static final String COPIED_AT = "copied-at";
+    /** Present while the source may be fenced by a cut-over that is not committed. */
+    static final String CUT_OVER_STARTED_AT = "cut-over-started-at";
+
+    static final String WRITE_COUNTERS = "write-counters";
+    static final String COMPARED_AT = "compared-at";
+    static final String PAUSE_MILLIS = "write-pause-millis";
+    static final String RESULT_REASON = "result-reason";
+    static final String RESULT_MESSAGE = "result-message";
+    static final String PROMOTION = "promotion";
+    static final String PROMOTED_AT = PromotionRecord.KEY;
+    /** Present once all Redis nodes have carried out the promotion. */
+    static final String COMPLETED_AT = "completed-at";
+
+    SourceRecord {
+        entries = Map.copyOf(entries);
+    }
+
+    /** Returns the key of what the relay must know about a shard after its own restart. */
+    static String memo(int shard) {
+        return "relay-memo-" + shard;
+    }
+
+    Optional<String> get(String key) {
+        return Optional.ofNullable(entries.get(key));
+    }
+
+    boolean has(String key) {
+        return entries.containsKey(key);
+    }
+
+    /** @param value null removes the entry */
+    SourceRecord with(String key, String value) {
+        Map<String, String> changed = new TreeMap<>(entries);
+        changed.compute(key, (name, old) -> value);
+        return new SourceRecord(changed);
+    }
+
+    /** Returns this record with the memos that the relay reports. A shard without a new memo keeps its memo. */
+    SourceRecord withMemos(RelayStatus relay) {
+        SourceRecord record = this;
+        for (int shard = 0; shard < relay.shards().size(); shard++) {
+            String memo = relay.shards().get(shard).memo();
+            record = memo == null ? record : record.with(memo(shard), memo);
+        }
+        return record;
+    }
+
+    /** Returns the slots of each shard of the source; empty outside Cluster mode. */
+    List<String> slots() {
+        return get(SLOTS).map(all -> List.of(all.split(" "))).orElse(List.of());
+    }
+
+    int shards() {
+        return Math.max(1, slots().size());
+    }
+
+    /** Returns a copy of {@code status} that agrees with this record. */
+    SourceStatus applyTo(SourceStatus status) {
+        SourceStatus result = Serialization.clone(status);
+        get(STARTED_AT).ifPresent(result::setStartedAt);
+        get(SLOTS).ifPresent(any -> result.setSlots(slots()));
+        get(RELAY_ADDRESS).ifPresent(result::setRelayAddress);
+        get(COPIED_AT).ifPresent(result::setCopiedAt);
+        get(WRITE_COUNTERS).ifPresent(result::setWriteCounters);
+        get(COMPARED_AT).ifPresent(result::setComparedAt);
+        get(PAUSE_MILLIS).map(Long::valueOf).ifPresent(result::setWritePauseMillis);
+        get(PROMOTION).map(Promotion::valueOf).ifPresent(result::setPromotion);
+        get(PROMOTED_AT).ifPresent(at -> {
+            result.setPromotedAt(at);
+            result.setPhase(has(COMPLETED_AT) ? SourcePhase.Promoted : SourcePhase.Promoting);
+        });
+        return result;
+    }
+
+    /** Returns the record that follows from a status, for a ConfigMap that was deleted. */
+    static SourceRecord of(SourceStatus status) {
+        return EMPTY.with(STARTED_AT, status.getStartedAt())
+                .with(SLOTS, status.getSlots() == null ? null : String.join(" ", status.getSlots()))
+                .with(RELAY_ADDRESS, status.getRelayAddress())
+                .with(COPIED_AT, status.getCopiedAt())
+                .with(
+                        PROMOTION,
+                        status.getPromotion() == null
+                                ? null
+                                : status.getPromotion().name())
+                .with(PROMOTED_AT, status.getPromotedAt())
+                .with(COMPLETED_AT, status.getPhase() == SourcePhase.Promoted ? status.getPromotedAt() : null);
+    }
+}

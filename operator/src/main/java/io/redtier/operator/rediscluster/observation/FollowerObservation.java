@@ -1,0 +1,51 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.SourceCopy;
+import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.operator.rediscluster.sentinel.FollowerPlanner;
+import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the observation of a RedisCluster in Standalone or Sentinel mode that holds the copy of a source. Pure. */
+final class FollowerObservation {
+
+    private FollowerObservation() {}
+
+    /** @param dataReplicas number of Redis pods that the StatefulSet has so far; 0 while there is none */
+    static ClusterObservation of(RedisCluster cluster, ClusterView view, int dataReplicas) {
+        FollowerPlanner planner = new FollowerPlanner(
+                view, ClusterSpec.topology(cluster), Following.relayAddress(cluster), Following.relayPort(0));
+        boolean promoting = Following.isPromoting(cluster);
+        boolean hasPrimary = view.nodes().stream().anyMatch(NodeView::isPrimary);
+        if (promoting && (hasPrimary || planner.follower().isEmpty())) {
+            // A missing follower may have taken writes already. The ordinary planner waits for such a node.
+            return ClusterObservation.withPrimary(cluster, view, dataReplicas)
+                    .with(new SourceCopy(List.of(), List.of(), hasPrimary));
+        }
+        List<String> shortcomings = planner.shortcomings();
+        return new ClusterObservation(
+                view.nodes(),
+                promoting ? new Plan(planner.follower(), planner.promotion(), List.of()) : planner.plan(),
+                shortcomings,
+                shortcomings.isEmpty(),
+                Optional.empty(),
+                false,
+                planner.podsNeeded(dataReplicas),
+                Set.of(),
+                false,
+                planner.group().stream().toList(),
+                List.of(),
+                SentinelQuorum.NONE,
+                DataAtRisk.of(cluster, view.nodes()),
+                List.of(),
+                Optional.empty(),
+                Optional.of(new SourceCopy(planner.follower().stream().toList(), planner.promotion(), false)));
+    }
+}
