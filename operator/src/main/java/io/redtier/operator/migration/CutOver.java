@@ -34,6 +34,7 @@ final class CutOver {
     private final boolean stopWrites;
     private final Clock clock;
 
+    private boolean mayBeFenced;
     private Comparison comparison;
     private Instant comparedAt;
     private List<WriteCounts> writes = List.of();
@@ -48,6 +49,12 @@ final class CutOver {
         this.fence = fence;
         this.stopWrites = stopWrites;
         this.clock = clock;
+        this.mayBeFenced = stopWrites;
+    }
+
+    /** Returns false if the source is known to have no fence of this cut-over. */
+    boolean mayBeFenced() {
+        return mayBeFenced;
     }
 
     boolean stopsWrites() {
@@ -62,6 +69,8 @@ final class CutOver {
                 return advance(source, handover);
             } catch (Obstacle | JedisException e) {
                 return failed(handover, SourceErrors.of(e));
+            } finally {
+                mayBeFenced = stopWrites && handover.mayBeFenced();
             }
         } catch (Obstacle | JedisException e) {
             return waiting(SourceErrors.of(e));

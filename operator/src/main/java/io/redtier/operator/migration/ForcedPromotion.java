@@ -3,6 +3,8 @@ package io.redtier.operator.migration;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.status.StatusCondition;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Promotes a RedisCluster without contacting its source. */
 final class ForcedPromotion {
@@ -22,6 +24,7 @@ final class ForcedPromotion {
                             + " gone, restore a backup into a new RedisCluster");
         }
         long keys = 0;
+        List<String> emptied = new ArrayList<>();
         for (int shard = 0; shard < Math.max(1, target.slots().size()); shard++) {
             try (Node node = target.open(shard)) {
                 NodeInfo info = node.info();
@@ -31,14 +34,20 @@ final class ForcedPromotion {
                             "pod " + node.name() + " is loading its data; the promotion continues afterwards");
                 }
                 keys += info.keys();
+                // The value -1 means that the process has never had a link.
+                if (info.keys() == 0
+                        && info.text("master_link_down_since_seconds").equals("-1")) {
+                    emptied.add(node.name());
+                }
             }
         }
         target.commit("");
         target.promote();
+        String loss = emptied.isEmpty() ? "" : String.join(", ", emptied) + " lost the whole copy in a restart, and ";
         return StatusCondition.isTrue(
                 CutOverProgress.TYPE,
                 "Forced",
-                "promoted by force with " + keys + " keys; writes that the source acknowledged after "
+                "promoted by force with " + keys + " keys; " + loss + "writes that the source acknowledged after "
                         + (status.getLastInSyncAt() == null ? status.getStartedAt() : status.getLastInSyncAt())
                         + " may be lost. The source is not fenced, so keep clients away from it");
     }

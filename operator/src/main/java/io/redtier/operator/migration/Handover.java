@@ -32,6 +32,7 @@ final class Handover implements AutoCloseable {
     private boolean raisedFence;
     private boolean pausedWrites;
     private boolean pastReturn;
+    private boolean knownUnfenced;
 
     Handover(ExternalNodes external, SourceNodes source, CutOverTarget target, WriteFence fence) {
         this.external = external;
@@ -43,7 +44,12 @@ final class Handover implements AutoCloseable {
     /** Returns whether an earlier attempt has left its fence on a node. */
     boolean findsOwnFence() {
         foundFence = source.all().stream().anyMatch(fence::isOn);
+        knownUnfenced = !foundFence;
         return foundFence;
+    }
+
+    boolean mayBeFenced() {
+        return !knownUnfenced;
     }
 
     void requirePermission() throws Obstacle {
@@ -67,6 +73,7 @@ final class Handover implements AutoCloseable {
     /** Stops writes and promotes. Returns the length of the pause, unless an earlier attempt began it. */
     Optional<Duration> withFence() throws Obstacle {
         raisedFence = true;
+        knownUnfenced = false;
         // Replicas first, so that a failover of the source cannot produce a writable primary.
         for (Node replica : source.replicas()) {
             fence.raise(replica);
@@ -122,6 +129,7 @@ final class Handover implements AutoCloseable {
             return;
         }
         FenceRollback.lift(external, source, fence);
+        knownUnfenced = true;
     }
 
     private void commitAndPromote(String counters) throws Obstacle {

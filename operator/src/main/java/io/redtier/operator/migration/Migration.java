@@ -116,12 +116,13 @@ public class Migration {
      * @return the condition {@code Promoted} if the source may still be fenced; then call this method again later
      */
     public Optional<StatusCondition> abort(RedisCluster cluster, ExternalRedis external) {
-        cutOvers.remove(uid(cluster));
+        CutOver canceled = cutOvers.remove(uid(cluster));
         if (external == null) {
             return Optional.empty();
         }
         return FenceRollback.cancel(
-                nodes(external), WriteFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster));
+                        nodes(external), WriteFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster))
+                .filter(failure -> canceled == null || canceled.mayBeFenced());
     }
 
     /**

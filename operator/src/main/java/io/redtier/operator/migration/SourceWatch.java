@@ -52,7 +52,11 @@ final class SourceWatch {
         } catch (Obstacle | JedisException e) {
             Obstacle cause = SourceErrors.of(e);
             if (cause.reason().equals("NoPrimary")) {
-                return StatusCondition.isTrue(TYPE, "SourceIsReplica", "the source has become a replica");
+                return StatusCondition.isUnknown(
+                        TYPE,
+                        "SourceIsReplica",
+                        "the source has become a replica, and its primary is not checked for writes; if this is"
+                                + " intended, remove spec.source");
             }
             return StatusCondition.isUnknown(
                     TYPE,

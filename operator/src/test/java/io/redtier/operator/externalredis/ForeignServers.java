@@ -22,26 +22,26 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Real servers that no operator has started, each on an address of its own; they end with the test. */
-final class ForeignServers implements AutoCloseable {
+public final class ForeignServers implements AutoCloseable {
 
-    static final String PASSWORD = "of-their-own";
-    static final String SENTINEL_PASSWORD = "of-the-sentinels";
+    public static final String PASSWORD = "of-their-own";
+    public static final String SENTINEL_PASSWORD = "of-the-sentinels";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Path directory;
     private final Deque<Runnable> started = new ArrayDeque<>();
 
-    ForeignServers(Path directory) {
+    public ForeignServers(Path directory) {
         this.directory = directory;
     }
 
-    RedisProcess redis(String... more) {
+    public RedisProcess redis(String... more) {
         RedisProcess redis = RedisProcess.start(directory, PASSWORD, more);
         started.push(redis::close);
         return redis;
     }
 
-    RedisProcess replicaOf(RedisProcess primary) {
+    public RedisProcess replicaOf(RedisProcess primary) {
         RedisProcess replica = redis("--masterauth", PASSWORD);
         try (Jedis jedis = replica.connect()) {
             jedis.configSet("replica-announce-ip", replica.host());
@@ -56,7 +56,7 @@ final class ForeignServers implements AutoCloseable {
     }
 
     /** A Redis Cluster of three primaries. */
-    List<RedisProcess> cluster() {
+    public List<RedisProcess> cluster() {
         List<RedisProcess> nodes = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             nodes.add(redis("--cluster-enabled", "yes", "--cluster-config-file", "nodes-" + started.size() + ".conf"));
@@ -84,7 +84,7 @@ final class ForeignServers implements AutoCloseable {
      *
      * @return its address
      */
-    String sentinel(RedisProcess primary) {
+    public String sentinel(RedisProcess primary) {
         return sentinel("redis-server", primary);
     }
 
