@@ -6,6 +6,7 @@ bench() {
     failover) shift && bench_rediscluster failover Failover "$@" ;;
     shards) shift && bench_rediscluster shards Shards "$@" ;;
     backup) shift && bench_rediscluster backup Backup "$@" ;;
+    migration) shift && bench_migration "$@" ;;
     reaction) shift && bench_reaction "$@" ;;
     idle) shift && bench_idle "$@" ;;
     sidecar) shift && bench_sidecar "$@" ;;
@@ -160,6 +161,18 @@ measure_operator() {
   shift
   measure -cp "$ROOT/dev/benchmarks/target/classes:$ROOT/dev/load/target/classes:$DEVCLUSTER:$ROOT/dev/load/target/lib/*" \
     "io.redtier.benchmarks.$class" "$@"
+}
+
+bench_migration() {
+  local options=()
+  while [ $# -gt 0 ]; do
+    [[ "$1 ${2:-}" =~ ^--keys\ [1-9][0-9]{0,6}$ ]] || { [ "$1" = --json ] && is_output "bench migration" "$1" "${2:-}"; } \
+      || usage_error "bench migration: '$1 ${2:-}'; use --keys with a number from 1 to 9999999, or --json FILE"
+    options+=("$1" "$2")
+    shift 2
+  done
+  launch_operator
+  measure_operator rediscluster.MigrationBenchmark "${options[@]}"
 }
 
 bench_reaction() {

@@ -33,8 +33,8 @@ final class CopyGuard {
                         .substring(0, 8);
         return Optional.of(new Problem(
                 Reason.ResyncNeedsApproval,
-                "The source may have lost data (keys: " + source.keys() + (copy == null ? "" : ", copy: " + copy.keys())
-                        + "). Promote the copy with --force, or approve replacing it.",
+                "the source may have lost data (keys: " + source.keys() + (copy == null ? "" : ", copy: " + copy.keys())
+                        + ")",
                 approval));
     }
 
@@ -62,7 +62,7 @@ final class CopyGuard {
         if (!found.matches()) {
             return Optional.of(new Problem(
                     Reason.TransferFailed,
-                    "The source sent a snapshot that is not an RDB file. Check that the source is Redis or Valkey.",
+                    "the source sent a snapshot that is not an RDB file; check that the source is Redis or Valkey",
                     null));
         }
         boolean valkey = found.group(1).equals("VALKEY");
@@ -73,8 +73,8 @@ final class CopyGuard {
         }
         return Optional.of(new Problem(
                 Reason.RdbVersionTooNew,
-                "The source writes RDB version " + version + ", which this RedisCluster cannot load. Use "
-                        + (valkey ? "Valkey" : "the source's server") + " in the source's version or a later one.",
+                "the source writes RDB version " + version + ", which this RedisCluster cannot load; use "
+                        + (valkey ? "Valkey" : "the source's server") + " in the source's version or a later one",
                 null));
     }
 
@@ -85,8 +85,8 @@ final class CopyGuard {
         }
         return Optional.of(new Problem(
                 Reason.SourceTooLarge,
-                "A shard of the source holds " + (source.dataBytes() >> 20) + "Mi, and a shard of this RedisCluster can"
-                        + " hold " + (target.maxDataBytes() >> 20) + "Mi. Raise spec.memory and the memory limit.",
+                "a shard of the source holds " + (source.dataBytes() >> 20) + "Mi, and a shard of this RedisCluster can"
+                        + " hold " + (target.maxDataBytes() >> 20) + "Mi; raise spec.memory and the memory limit",
                 null));
     }
 }

@@ -14,8 +14,8 @@ final class CopyRecord {
 
     static final Problem TRANSFER_FAILED = new Problem(
             Reason.TransferFailed,
-            "The snapshot transfer broke off and is retried. Check the logs of both servers, and raise the source's"
-                    + " client-output-buffer-limit for replicas.",
+            "the snapshot transfer broke off and is retried; check the logs of both servers, and raise the source's"
+                    + " client-output-buffer-limit for replicas",
             null);
 
     private Memo memo;

@@ -80,7 +80,7 @@ public final class ShardRelay implements AutoCloseable {
                     observation.state(),
                     new Problem(
                             Reason.SourceUnreachable,
-                            "The source sent an unexpected reply. Check the mode and endpoints of the ExternalRedis.",
+                            "the source sent an unexpected reply; check the mode and endpoints of the ExternalRedis",
                             null));
         }
         log(observation.problem(), next.problem());
@@ -175,7 +175,7 @@ public final class ShardRelay implements AutoCloseable {
     }
 
     private static void refuse(RespConnection node, Problem problem) throws IOException {
-        node.write("-NOMASTERLINK " + (problem == null ? "The relay is connecting to the source." : problem.message())
+        node.write("-NOMASTERLINK " + (problem == null ? "the relay is connecting to the source" : problem.message())
                 + "\r\n");
     }
 

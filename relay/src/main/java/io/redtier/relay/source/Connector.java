@@ -75,8 +75,8 @@ public final class Connector {
             // The reply is not quoted, because it can repeat the password.
             throw new ProblemException(
                     Reason.AuthenticationFailed,
-                    "The source rejects the credentials. Correct the Secret in spec." + field
-                            + " of the ExternalRedis. Server: " + address);
+                    "the source rejects the credentials; correct the Secret in spec." + field
+                            + " of the ExternalRedis (" + address + ")");
         } catch (IOException e) {
             connection.close();
             throw ProblemException.of(address, "AUTH", e);

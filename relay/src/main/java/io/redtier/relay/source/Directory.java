@@ -48,8 +48,8 @@ final class Directory {
             if (reply.size() != 2) {
                 throw new ProblemException(
                         Reason.SourceNotPrimary,
-                        "Correct spec.sentinel.primaryName of the ExternalRedis. The sentinel " + sentinel
-                                + " does not monitor " + name + ".");
+                        "correct spec.sentinel.primaryName of the ExternalRedis: the sentinel " + sentinel
+                                + " does not monitor " + name);
             }
             return new Address(reply.get(0), Integer.parseInt(reply.get(1)));
         } catch (IOException e) {
@@ -78,7 +78,7 @@ final class Directory {
         if (owner == null) {
             throw new ProblemException(
                     Reason.SourceNotPrimary,
-                    "No node of the source serves slot " + slot + ". Check the source with redis-cli --cluster check.");
+                    "no node of the source serves slot " + slot + "; check the source with redis-cli --cluster check");
         }
         servers = List.copyOf(known);
         return owner;

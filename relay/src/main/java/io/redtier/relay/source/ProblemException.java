@@ -23,32 +23,32 @@ public final class ProblemException extends Exception {
         this(new Problem(reason, printable(message), null));
     }
 
-    /** Explains why a connection or a command failed. The remedy comes first, because long messages are truncated. */
+    /** Explains why a connection or a command failed. The remedy precedes the details, because long messages are truncated. */
     public static ProblemException of(Address server, String command, IOException failure) {
         String text = String.valueOf(failure.getMessage());
         if (failure instanceof ErrorReplyException) {
             if (text.startsWith("NOAUTH")) {
                 return new ProblemException(
                         Reason.AuthenticationFailed,
-                        "The source requires a password. Add a secretRef to the ExternalRedis. Server: " + server);
+                        "the source requires a password; add a secretRef to the ExternalRedis (" + server + ")");
             }
             if (text.startsWith("NOPERM") || text.startsWith("ERR")) {
                 return new ProblemException(
                         Reason.ReplicationDenied,
-                        "The source denies " + command + ". Allow the command for the user of the ExternalRedis, or"
-                                + " import RDB files with spec.restoreFrom.");
+                        "the source denies " + command + "; allow the command for the user of the ExternalRedis, or"
+                                + " import RDB files with spec.restoreFrom");
             }
         }
         if (failure instanceof SSLException) {
             return new ProblemException(
                     Reason.SourceUnreachable,
-                    "TLS with the source failed. Check spec.tls of the ExternalRedis. " + server + ": " + text);
+                    "TLS with the source failed; check spec.tls of the ExternalRedis (" + server + ": " + text + ")");
         }
         String cause = failure instanceof UnknownHostException ? "unknown host" : text;
         return new ProblemException(
                 Reason.SourceUnreachable,
-                "The source is unavailable. Check that it runs and that the relay pod can reach it. " + server + ": "
-                        + cause.substring(0, Math.min(cause.length(), QUOTED_LENGTH)));
+                "the source is unavailable; check that it runs and that the relay pod can reach it (" + server + ": "
+                        + cause.substring(0, Math.min(cause.length(), QUOTED_LENGTH)) + ")");
     }
 
     public Problem problem() {

@@ -35,8 +35,8 @@ final class Slots {
                 || !parse(slots).equals(parse(List.of(expected.split(","))))) {
             throw new ProblemException(
                     Reason.SlotsChanged,
-                    "Slots have moved on the source. Move them back, or recreate this RedisCluster to copy the new"
-                            + " layout. Expected on one shard: " + expected);
+                    "slots have moved on the source; move them back, or recreate this RedisCluster to copy the new"
+                            + " layout (expected on one shard: " + expected + ")");
         }
     }
 

@@ -87,8 +87,8 @@ public record SourceState(
     static ProblemException notPrimary(Address address) {
         return new ProblemException(
                 Reason.SourceNotPrimary,
-                "The source is not a primary. Unless a failover is in progress, correct the endpoints of the"
-                        + " ExternalRedis. Server: " + address);
+                "the source is not a primary; unless a failover is in progress, correct the endpoints of the"
+                        + " ExternalRedis (" + address + ")");
     }
 
     /** The links of a relay announce no port. */
