@@ -1,5 +1,7 @@
 package io.redtier.runtime.document;
 
+import java.util.TreeSet;
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
@@ -100,6 +102,32 @@ public record PolicyDocument(
     public PolicyDocument withGeneration(long newGeneration) {
         return new PolicyDocument(
                 schemaVersion, newGeneration, revision, workload, clusters, caches, locks, queues, limits, gateway);
+    }
+
+    /**
+     * Returns the names in {@link #clusters} that are aliases, each with the name that it stands for. An alias is a name that
+     * no entry uses and whose connection equals that of a name in use. The operator adds an alias when policies move to a
+     * copy of their Redis, so that work in progress continues on the copy.
+     */
+    public Map<String, String> clusterAliases() {
+        if (clusters.size() < 2) {
+            return Map.of();
+        }
+        Set<String> used = new TreeSet<>();
+        caches.values().forEach(cache -> used.add(cache.cluster()));
+        locks.values().forEach(lock -> used.add(lock.cluster()));
+        queues.values().forEach(queue -> used.add(queue.cluster()));
+        limits.values().forEach(limit -> used.add(limit.cluster()));
+        Map<String, String> aliases = new TreeMap<>();
+        clusters.forEach((name, connection) -> {
+            if (!used.contains(name)) {
+                used.stream()
+                        .filter(other -> connection.equals(clusters.get(other)))
+                        .findFirst()
+                        .ifPresent(other -> aliases.put(name, other));
+            }
+        });
+        return aliases;
     }
 
     PolicyDocument withRevision(String newRevision) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * policy.
  *
  * @param document    the document, or null before the first
- * @param connections by cluster name, one for each cluster of the document
+ * @param connections by cluster name, one for each cluster of the document that is not an alias
  */
 public record ActivePolicy(PolicyDocument document, Map<String, RedisConnection> connections) {
     static final ActivePolicy NONE = new ActivePolicy(null, Map.of());

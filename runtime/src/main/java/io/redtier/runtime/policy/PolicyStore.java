@@ -246,10 +246,12 @@ public final class PolicyStore implements AutoCloseable {
     private void activate(PolicyDocument document) {
         PolicyDocument previous = active.document();
         Map<String, RedisConnection> kept = new HashMap<>();
+        Map<String, String> aliases = document.clusterAliases();
         document.clusters().forEach((name, cluster) -> {
-            boolean same =
-                    previous != null && cluster.equals(previous.clusters().get(name));
-            kept.put(name, same ? active.redis(name) : new RedisConnection(name, cluster, settings, meters));
+            if (!aliases.containsKey(name)) {
+                boolean same = active.redis(name) != null && cluster.equals(previous.clusters().get(name));
+                kept.put(name, same ? active.redis(name) : new RedisConnection(name, cluster, settings, meters));
+            }
         });
         ActivePolicy before = active;
         ActivePolicy now = new ActivePolicy(document, Map.copyOf(kept));
@@ -273,7 +275,8 @@ public final class PolicyStore implements AutoCloseable {
         }));
         predecessors.forEach((name, gone) -> {
             if (!kept.containsKey(name)) {
-                gone.forEach(one -> one.redis().handOverTo(null));
+                RedisConnection copy = aliases.containsKey(name) ? kept.get(aliases.get(name)) : null;
+                gone.forEach(one -> one.redis().handOverTo(copy));
             }
         });
     }

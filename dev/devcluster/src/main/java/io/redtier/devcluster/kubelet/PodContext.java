@@ -119,6 +119,11 @@ final class PodContext {
         volumes.prepare();
     }
 
+    /** Makes the next refresh read the ConfigMaps and Secrets. */
+    synchronized void invalidateVolumes() {
+        refreshDue = Instant.MIN;
+    }
+
     synchronized void refresh() throws ContainerConfigException, IOException {
         // Counted before the objects are read, so that a change during the read causes another one.
         long changes = node.configChanges().count(pod.getMetadata().getNamespace());

@@ -73,7 +73,15 @@ final class PodWorker {
     /** The pod as the API server has it now; ends it when that says so. */
     void update(Pod latest) {
         tasks.execute(() -> {
+            boolean annotated = !Objects.equals(
+                    context.pod().getMetadata().getAnnotations(), latest.getMetadata().getAnnotations());
             context.update(latest);
+            if (annotated && prepared && !stopping) {
+                // As a real kubelet does, which syncs a pod after each change.
+                context.invalidateVolumes();
+                refresh.cancel(false);
+                refresh();
+            }
             if (PodStatuses.givenUp(latest)) {
                 writeStatus();
             }

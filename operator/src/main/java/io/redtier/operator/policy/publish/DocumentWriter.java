@@ -1,5 +1,10 @@
 package io.redtier.operator.policy.publish;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Collections;
+import io.redtier.operator.policy.watch.ReadyPods;
+import io.redtier.operator.policy.rules.ClusterFacts;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -8,7 +13,6 @@ import io.redtier.operator.policy.model.Generations.Published;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.KeyPermissions;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.Resolution;
 import io.redtier.operator.policy.rules.WorkloadInputs;
@@ -39,6 +43,7 @@ final class DocumentWriter {
 
     private final PolicyWatch watch;
     private final ClusterEndpoints endpoints;
+    private final ReadyPods pods;
     private final Bindings bindings;
     private final DocumentConfigMaps configMaps;
     private final PolicyReporter reporter;
@@ -55,6 +60,7 @@ final class DocumentWriter {
             Clock clock) {
         this.watch = watch;
         this.endpoints = new ClusterEndpoints(watch, client);
+        this.pods = new ReadyPods(watch, client);
         this.bindings = new Bindings(watch);
         this.configMaps = new DocumentConfigMaps(watch);
         this.reporter = reporter;
@@ -85,10 +91,17 @@ final class DocumentWriter {
         // Nobody may hear of a key before every node lets it in: not from Redis, nor from a mounted ConfigMap.
         state.documents().allow(known.endpoints(), users, problems);
         boolean changed = configMaps.apply(document, owners);
+        Set<ClusterId> sources = replacedSources(named, inputs);
+        if (changed && !Collections.disjoint(sources, state.clusters())) {
+            // A source accepts no writes after the promotion, so its instances cannot get the document from Redis.
+            state.volumeRefresh().request();
+        }
         state.documents().write(known.endpoints(), document, state.signer().sign(json), problems);
+        Optional<Duration> nextRefresh = state.volumeRefresh().advance(inputs.workload(), pods, clock.instant());
         state.documents().invalidate(known.doubtful());
         Set<ClusterId> left = new TreeSet<>(state.clusters());
         left.removeAll(named);
+        left.removeAll(sources);
         Map<ClusterId, String> unremoved = remove(left, state);
         state.users().release(state.document(), document, document.generation(), inputs);
         state.unchanged().published(resolution.decisions().keySet(), state.document(), document);
@@ -103,7 +116,8 @@ final class DocumentWriter {
                     problems,
                     Duration.ofNanos(System.nanoTime() - started));
         }
-        Duration again = again(known.endpoints(), problems, state);
+        Duration verify = again(known.endpoints(), problems, state);
+        Duration again = nextRefresh.filter(wait -> wait.compareTo(verify) < 0).orElse(verify);
         stillSuspended.forEach(problems::putIfAbsent);
         return new PublishResult(
                 inputs.workload(),
@@ -112,6 +126,16 @@ final class DocumentWriter {
                 problems,
                 Optional.of(
                         stillSuspended.isEmpty() || again.compareTo(CachePurge.RETRY) < 0 ? again : CachePurge.RETRY));
+    }
+
+    /** Returns the ExternalRedis resources whose promoted copies are among the clusters. */
+    private static Set<ClusterId> replacedSources(Set<ClusterId> clusters, WorkloadInputs inputs) {
+        return clusters.stream()
+                .flatMap(cluster -> Stream.ofNullable(inputs.clusters().get(cluster)))
+                .flatMap(cluster -> Stream.ofNullable(cluster.source()))
+                .filter(ClusterFacts.Source::promoted)
+                .map(ClusterFacts.Source::id)
+                .collect(Collectors.toSet());
     }
 
     private PolicyDocument number(
@@ -146,6 +170,7 @@ final class DocumentWriter {
      */
     private Map<ClusterId, String> empty(PublishedState state) {
         Map<String, ClusterEntry> clusters = new TreeMap<>(state.document().clusters());
+        clusters.keySet().removeAll(state.document().clusterAliases().keySet());
         clusters.keySet().removeIf(name -> watch.cluster(ClusterId.parse(name)).isEmpty());
         PolicyDocument content = PolicyDocument.of(state.document().workload(), clusters, Map.of(), Map.of(), Map.of());
         ClusterEndpoints.Known known = endpoints.find(existing(state.clusters()));

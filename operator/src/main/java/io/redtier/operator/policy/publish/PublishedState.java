@@ -22,6 +22,7 @@ final class PublishedState {
     private final Set<ClusterId> clusters = new TreeSet<>();
     private final Set<ClusterId> unproven = new TreeSet<>();
     private final UnchangedSince unchanged = new UnchangedSince();
+    private final VolumeRefresh volumeRefresh = new VolumeRefresh();
     private PolicyDocument document;
     private String json;
 
@@ -34,6 +35,10 @@ final class PublishedState {
     /** From which generation on the policies' parts are as they are. */
     UnchangedSince unchanged() {
         return unchanged;
+    }
+
+    VolumeRefresh volumeRefresh() {
+        return volumeRefresh;
     }
 
     /** Its keys in Redis. */

@@ -56,7 +56,11 @@ public record Acceptance(Reason reason, String message, List<String> warnings) {
         /** The RedisCluster may evict keys that must not be lost. */
         UNSAFE_EVICTION("UnsafeEviction"),
         /** Another policy has the key prefix or the entry's name. */
-        CONFLICTED("Conflicted");
+        CONFLICTED("Conflicted"),
+        /** The RedisCluster still follows its source. */
+        WAITING_FOR_PROMOTION("WaitingForPromotion"),
+        /** Locks or jobs would move to a copy while the workload still uses its source. */
+        SOURCE_STILL_IN_USE("SourceStillInUse");
 
         private final String text;
 

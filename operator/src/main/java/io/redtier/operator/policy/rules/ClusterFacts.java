@@ -1,5 +1,9 @@
 package io.redtier.operator.policy.rules;
 
+import io.redtier.crds.rediscluster.SourcePhase;
+import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.crds.rediscluster.SourceSpec;
+import io.redtier.crds.ClusterKind;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.redtier.crds.externalredis.ExternalAddresses;
@@ -45,6 +49,7 @@ import java.util.stream.Collectors;
  * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
  * @param missingCommands the optional commands that it does not have
  * @param overBudget the namespaces whose caches must store no new values
+ * @param source the ExternalRedis of which it is a copy; null if there is none
  */
 public record ClusterFacts(
         ClusterId id,
@@ -58,7 +63,7 @@ public record ClusterFacts(
         boolean observed,
         boolean sharded,
         List<String> missingCommands,
-        Set<String> overBudget) {
+        Set<String> overBudget, Source source) {
 
     private static final String NO_EVICTION = "noeviction";
 
@@ -71,6 +76,13 @@ public record ClusterFacts(
      * @param port of the same
      */
     public record Route(List<String> endpoints, String primaryName, String host, int port) {}
+
+    /**
+     * The ExternalRedis that a RedisCluster copies.
+     *
+     * @param promoted whether the copy has stopped following and accepts writes
+     */
+    public record Source(ClusterId id, boolean promoted) {}
 
     /** Of a RedisCluster, whose Services lead to it. */
     public ClusterFacts(
@@ -92,8 +104,7 @@ public record ClusterFacts(
                 services(id, mode),
                 true,
                 false,
-                List.of(),
-                Set.of());
+                List.of(), Set.of(), null);
     }
 
     /** Reads them off the object; fields that the schema would have filled count as their defaults. */
@@ -112,7 +123,17 @@ public record ClusterFacts(
                 true,
                 false,
                 List.of(),
-                overBudget(cluster));
+                overBudget(cluster), source(cluster));
+    }
+
+    private static Source source(RedisCluster cluster) {
+        Optional<SourceStatus> status = Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getSource);
+        return status.map(SourceStatus::getExternalRedis)
+                .or(() -> Optional.ofNullable(cluster.getSpec().getSource()).map(SourceSpec::getExternalRedis))
+                .map(name -> new Source(
+                        ClusterId.of(ClusterKind.ExternalRedis, cluster.getMetadata().getNamespace(), name),
+                        status.map(SourceStatus::getPhase).orElse(null) == SourcePhase.Promoted))
+                .orElse(null);
     }
 
     private static Set<String> overBudget(RedisCluster cluster) {
@@ -142,8 +163,7 @@ public record ClusterFacts(
                 route(spec, found),
                 found.getServer() != null,
                 properties.sharded(),
-                properties.missingCommands(),
-                Set.of());
+                properties.missingCommands(), Set.of(), null);
     }
 
     private static Route route(ExternalRedisSpec spec, ExternalRedisStatus found) {

@@ -55,6 +55,7 @@ public final class DocumentCompiler {
                             ? RouteDecisions.part(policy, inputs)
                             : inputs.publishedPart(policy.id()));
         }
+        acceptances.putAll(SourceMoves.postpone(policies, acceptances, inputs));
         Merged merged = merge(policies, acceptances, inputs);
         if (merged.size() > LARGEST_DOCUMENT) {
             merged = withoutNewest(policies, acceptances, inputs);
@@ -178,6 +179,7 @@ public final class DocumentCompiler {
         part.clusters().forEach(name -> clusters.put(name, known.get(name)));
         Map<String, CacheEntry> caches = new HashMap<>(part.caches());
         caches.replaceAll((name, cache) -> OverBudget.mark(cache, isOverBudget(cache, inputs)));
+        clusters.putAll(SourceMoves.aliases(new PolicyPart(caches, part.locks(), part.queues(), part.limits()), inputs));
         return PolicyDocument.of(inputs.workload(), clusters, caches, part.locks(), part.limits())
                 .withQueues(part.queues());
     }

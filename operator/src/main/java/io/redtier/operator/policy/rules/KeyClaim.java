@@ -26,6 +26,11 @@ public record KeyClaim(String policy, ClusterId cluster, String prefix) {
         return new KeyClaim(policy, ClusterId.parse(cluster), prefix);
     }
 
+    /** Returns the same claim on another Redis. */
+    public KeyClaim on(ClusterId other) {
+        return new KeyClaim(policy, other, prefix);
+    }
+
     /** Whether both can't be: some key would be another policy's, too. */
     boolean collidesWith(KeyClaim other) {
         return !policy.equals(other.policy)

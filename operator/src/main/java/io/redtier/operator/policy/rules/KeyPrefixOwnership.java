@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.rules;
 
+import java.util.ArrayList;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.util.Collection;
@@ -23,7 +24,9 @@ public final class KeyPrefixOwnership {
 
     /** Decides about a workload. What that gives to its policies is theirs from now on, besides what they have. */
     public synchronized Resolution decide(WorkloadInputs inputs) {
-        Resolution resolution = DocumentCompiler.compile(inputs, near(inputs.policies()));
+        List<KeyClaim> claims = new ArrayList<>(near(inputs.policies()));
+        claims.addAll(copied(inputs));
+        Resolution resolution = DocumentCompiler.compile(inputs, claims);
         Set<KeyClaim> given = resolution.document().map(KeyClaim::of).orElse(Set.of()).stream()
                 // Nobody gets keys on a RedisCluster that does not exist.
                 .filter(claim -> inputs.clusters().containsKey(claim.cluster()))
@@ -68,6 +71,22 @@ public final class KeyPrefixOwnership {
             held.computeIfAbsent(workload, any -> new HashSet<>()).add(claim);
             holders.add(claim, workload);
         });
+    }
+
+    /** Returns the claims on sources as claims on their copies, which contain the same keys. */
+    private List<KeyClaim> copied(WorkloadInputs inputs) {
+        List<KeyClaim> claims = new ArrayList<>();
+        inputs.policies().stream().flatMap(policy -> policy.keyClaims().stream()).forEach(wanted -> {
+            ClusterFacts copy = inputs.clusters().get(wanted.cluster());
+            if (copy != null && copy.source() != null) {
+                ClusterId source = copy.source().id();
+                holders.overlapping(wanted.on(source)).stream()
+                        .flatMap(workload -> held.get(workload).stream())
+                        .filter(claim -> claim.cluster().equals(source))
+                        .forEach(claim -> claims.add(claim.on(copy.id())));
+            }
+        });
+        return claims;
     }
 
     /** What may be in the way of these policies, or is theirs already; there may be more. */

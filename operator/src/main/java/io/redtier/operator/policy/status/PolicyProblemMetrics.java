@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -70,7 +71,9 @@ public class PolicyProblemMetrics {
         }
         return Stream.concat(
                         Conditions.find(status.getConditions(), PolicyStatuses.ENFORCED).stream()
-                                .filter(condition -> !"True".equals(condition.getStatus())),
+                                .filter(condition -> !"True".equals(condition.getStatus()))
+                                // The policies of a standby wait for as long as nothing is wrong.
+                                .filter(condition -> !Reason.WAITING_FOR_PROMOTION.text().equals(condition.getReason())),
                         Conditions.find(status.getConditions(), PolicyStatuses.NOT_INTERCEPTED).stream()
                                 .filter(condition -> "True".equals(condition.getStatus())))
                 .toList();

@@ -9,8 +9,8 @@ import java.util.Set;
 /** Summarizes the conditions of a policy for GitOps tools. Pure. */
 final class PolicyProgress {
 
-    /** The same sync may still create the missing object. */
-    private static final Set<String> MAY_APPEAR = Set.of("TargetNotFound", "ClusterNotFound");
+    /** The same sync may still create the missing object, and a promotion needs no change to the policy. */
+    private static final Set<String> MAY_APPEAR = Set.of("TargetNotFound", "ClusterNotFound", "WaitingForPromotion");
 
     private PolicyProgress() {}
 

@@ -88,6 +88,10 @@ public class PolicyReporter {
 
     /** A policy is not accepted, for a reason that it did not have before. */
     public void rejected(HasMetadata policy, PolicyId id, String reason, String message) {
+        if (reason.equals(Reason.WAITING_FOR_PROMOTION.text())) {
+            events.normal(policy, reason, message);
+            return;
+        }
         metrics.counter("redtier.policy.rejections", "kind", id.kind().text(), "reason", reason)
                 .increment();
         boolean conflict = reason.equals(Reason.CONFLICTED.text());

@@ -155,7 +155,17 @@ public final class PolicyStatuses {
             Map<PublishResult, Decision> decisions,
             Map<PublishResult, EffectiveSince> since,
             Map<ClusterId, String> notReady) {
-        if (decisions.values().stream().allMatch(decision -> decision.inForce() == InForce.NOTHING)) {
+        boolean nothing = decisions.values().stream().allMatch(decision -> decision.inForce() == InForce.NOTHING);
+        if (!decisions.isEmpty()
+                && decisions.values().stream()
+                        .allMatch(decision -> decision.acceptance().reason() == Reason.WAITING_FOR_PROMOTION)) {
+            return StatusCondition.isFalse(
+                    ENFORCED,
+                    Reason.WAITING_FOR_PROMOTION.text(),
+                    (nothing ? "this policy is not in effect" : "an earlier version of this policy is in effect")
+                            + " until the RedisCluster is promoted; see the Accepted condition");
+        }
+        if (nothing) {
             return StatusCondition.isFalse(
                     ENFORCED, NOT_ACCEPTED, "this policy is not in effect; see the Accepted condition");
         }

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.crds.ClusterKind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.operator.acl.UserSecret;
@@ -77,6 +78,14 @@ final class AffectedPolicies {
     /** Somebody gives these keys up. */
     void released(KeyClaim keys) {
         tell(book.ofCluster(keys.cluster()).stream().filter(keys::isWantedBy).map(Policy::id));
+        if (keys.cluster().kind() == ClusterKind.ExternalRedis) {
+            // The claim also counted on copies of the ExternalRedis, which are in its namespace.
+            tell(book.all().stream()
+                    .filter(policy -> policy.clusters().stream()
+                            .filter(cluster -> cluster.namespace().equals(keys.cluster().namespace()))
+                            .anyMatch(cluster -> keys.on(cluster).isWantedBy(policy)))
+                    .map(Policy::id));
+        }
     }
 
     void tell(ClusterId cluster) {

@@ -249,6 +249,11 @@ public class PolicyWatch {
         return workloads.readyPods(workload);
     }
 
+    /** Returns the selector of a workload's pods; empty if it is of a kind that is not watched. */
+    Optional<LabelSelector> podSelector(Workload workload) {
+        return workloads.selector(workload);
+    }
+
     /** Whether a workload of a kind that is not watched has a pod. */
     public boolean hasPods(Workload workload, LabelSelector selector) {
         return selectedPods.any(workload, selector);

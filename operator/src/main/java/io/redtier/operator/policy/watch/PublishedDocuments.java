@@ -50,10 +50,11 @@ public final class PublishedDocuments {
                         new Published(document.generation(), map.getData().get(PublishedNames.DOCUMENT)));
     }
 
-    /** The RedisClusters that a document names. */
+    /** The RedisClusters that a document names, without aliases. */
     public static Set<ClusterId> clusters(PolicyDocument document) {
         Set<ClusterId> clusters = new TreeSet<>();
         document.clusters().keySet().forEach(name -> clusters.add(ClusterId.parse(name)));
+        document.clusterAliases().keySet().forEach(alias -> clusters.remove(ClusterId.parse(alias)));
         return clusters;
     }
 

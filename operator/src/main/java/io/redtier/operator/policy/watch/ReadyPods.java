@@ -49,6 +49,14 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
         return silent(ready, reporting);
     }
 
+    /** Lists all pods of a workload, ready or not. */
+    public List<Pod> all(Workload workload) {
+        return watch.podSelector(workload)
+                .or(() -> selected(workload).map(Count::selector))
+                .map(selector -> client.pods().inNamespace(workload.namespace()).withLabelSelector(selector).list().getItems())
+                .orElse(List.of());
+    }
+
     /** Where the workload itself is not watched, its policies say how to find its pods. */
     private Optional<Count> selected(Workload workload) {
         return watch.policiesOf(workload).stream()

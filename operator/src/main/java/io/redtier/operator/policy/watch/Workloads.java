@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Which workloads there are. Thread-safe once its informers are added. */
 final class Workloads {
@@ -56,32 +55,42 @@ final class Workloads {
 
     /** Its ready pods; empty if it does not exist or is of another kind. */
     Optional<ReadyPods.Count> readyPods(Workload workload) {
-        HasMetadata found = find(
-                RateLimitService.is(workload)
-                        ? new Workload(workload.namespace(), "Deployment", RateLimitService.NAME)
-                        : workload);
-        if (found instanceof Deployment deployment) {
-            return count(
-                    deployment.getStatus(),
-                    DeploymentStatus::getReadyReplicas,
-                    deployment.getSpec().getSelector());
+        HasMetadata found = podOwner(workload);
+        return ready(found).flatMap(pods -> selector(found).map(selector -> new ReadyPods.Count(pods, selector)));
+    }
+
+    /** Returns the selector of its pods; empty if it does not exist or is of another kind. */
+    Optional<LabelSelector> selector(Workload workload) {
+        return selector(podOwner(workload));
+    }
+
+    private static Optional<LabelSelector> selector(HasMetadata owner) {
+        if (owner instanceof Deployment deployment) {
+            return Optional.ofNullable(deployment.getSpec().getSelector());
         }
-        if (found instanceof StatefulSet set) {
-            return count(
-                    set.getStatus(),
-                    StatefulSetStatus::getReadyReplicas,
-                    set.getSpec().getSelector());
+        if (owner instanceof StatefulSet set) {
+            return Optional.ofNullable(set.getSpec().getSelector());
         }
-        return found instanceof DaemonSet set
-                ? count(
-                        set.getStatus(),
-                        DaemonSetStatus::getNumberReady,
-                        set.getSpec().getSelector())
+        return owner instanceof DaemonSet set ? Optional.ofNullable(set.getSpec().getSelector()) : Optional.empty();
+    }
+
+    private static Optional<Integer> ready(HasMetadata owner) {
+        if (owner instanceof Deployment deployment) {
+            return Optional.ofNullable(deployment.getStatus()).map(DeploymentStatus::getReadyReplicas);
+        }
+        if (owner instanceof StatefulSet set) {
+            return Optional.ofNullable(set.getStatus()).map(StatefulSetStatus::getReadyReplicas);
+        }
+        return owner instanceof DaemonSet set
+                ? Optional.ofNullable(set.getStatus()).map(DaemonSetStatus::getNumberReady)
                 : Optional.empty();
     }
 
-    private static <S> Optional<ReadyPods.Count> count(S status, Function<S, Integer> ready, LabelSelector selector) {
-        return Optional.ofNullable(status).map(ready).map(pods -> new ReadyPods.Count(pods, selector));
+    private HasMetadata podOwner(Workload workload) {
+        return find(
+                RateLimitService.is(workload)
+                        ? new Workload(workload.namespace(), "Deployment", RateLimitService.NAME)
+                        : workload);
     }
 
     private HasMetadata find(Workload workload) {

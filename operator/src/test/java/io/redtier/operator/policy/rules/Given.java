@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.rules;
 
+import io.redtier.operator.policy.publish.KeyPermissions;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.policy.CachePolicy;

@@ -1,5 +1,8 @@
-package io.redtier.operator.policy.rules;
+package io.redtier.operator.policy.publish;
 
+import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.operator.policy.rules.KeyClaim;
+import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.Map;
@@ -15,7 +18,7 @@ public final class KeyPermissions {
     /** The prefixes of the keys (and channels) of everything in a document, by the clusters that it names. */
     public static Map<ClusterId, SortedSet<String>> of(PolicyDocument document) {
         Map<ClusterId, SortedSet<String>> prefixes = new TreeMap<>();
-        document.clusters().keySet().forEach(name -> prefixes.put(ClusterId.parse(name), new TreeSet<>()));
+        PublishedDocuments.clusters(document).forEach(cluster -> prefixes.put(cluster, new TreeSet<>()));
         KeyClaim.of(document).forEach(claim -> add(prefixes, claim.cluster().text(), claim.prefix()));
         document.limits().values().forEach(limit -> add(prefixes, limit.cluster(), limits(limit.policy())));
         return prefixes;
