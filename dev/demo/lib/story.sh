@@ -15,8 +15,10 @@ step() {
 # Something seen, with its figure.
 seen() { printf '      %s\n' "$*"; }
 
+# Ends the run. If ON_FAILURE names a function, the function runs first, for example to save logs.
 untrue() {
   printf '    FAILED: %s\n' "$*" >&2
+  [ -z "${ON_FAILURE:-}" ] || "$ON_FAILURE"
   kubectl get pods -A -o wide >&2 || :
   kubectl get rdc,cpol,rlim -A >&2 2>/dev/null || :
   exit 1

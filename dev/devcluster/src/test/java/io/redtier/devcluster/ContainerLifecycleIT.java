@@ -4,6 +4,8 @@ import static io.redtier.devcluster.ClusterFixture.container;
 import static io.redtier.devcluster.ClusterFixture.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ContainerLifecycleIT {
     @RegisterExtension
     static final EmbeddedClusterExtension CLUSTER =
-            new EmbeddedClusterExtension(EmbeddedCluster.builder().crashBackoff(Duration.ofMillis(300)));
+            new EmbeddedClusterExtension(EmbeddedCluster.builder().crashBackoff(Duration.ofMillis(300)).volumeRefresh(Duration.ofHours(1)));
 
     private static ClusterFixture pods;
 
@@ -33,6 +35,29 @@ class ContainerLifecycleIT {
                 spec:
                 %s
                 """.formatted(name, spec.indent(2)));
+    }
+
+    @Test
+    void aChangedAnnotationRefreshesTheVolumesImmediately() {
+        create("annotated", """
+                containers:
+                - name: main
+                  image: redis:7.0
+                  command: [sh, -c, "while :; do ls /late; sleep 0.1; done"]
+                  volumeMounts: [{name: late, mountPath: /late}]
+                volumes: [{name: late, secret: {secretName: late, optional: true}}]
+                """);
+        pods.awaitReady("annotated");
+        pods.create("apiVersion: v1\nkind: Secret\nmetadata: {name: late}\nstringData: {arrived: x}");
+
+        pods.client()
+                .pods()
+                .inNamespace("lifecycle")
+                .withName("annotated")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"a\":\"b\"}}}");
+
+        pods.awaitTrue("it sees the Secret", () -> pods.log("annotated").contains("arrived"));
+        pods.client().pods().inNamespace("lifecycle").withName("annotated").withGracePeriod(0).delete();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.redtier.runtime.document;
 
-import java.util.TreeSet;
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The policy of one workload, as the operator publishes it for the runtime. Immutable; entries are sorted by

@@ -249,7 +249,8 @@ public final class PolicyStore implements AutoCloseable {
         Map<String, String> aliases = document.clusterAliases();
         document.clusters().forEach((name, cluster) -> {
             if (!aliases.containsKey(name)) {
-                boolean same = active.redis(name) != null && cluster.equals(previous.clusters().get(name));
+                boolean same = active.redis(name) != null
+                        && cluster.equals(previous.clusters().get(name));
                 kept.put(name, same ? active.redis(name) : new RedisConnection(name, cluster, settings, meters));
             }
         });

@@ -74,7 +74,8 @@ final class PodWorker {
     void update(Pod latest) {
         tasks.execute(() -> {
             boolean annotated = !Objects.equals(
-                    context.pod().getMetadata().getAnnotations(), latest.getMetadata().getAnnotations());
+                    context.pod().getMetadata().getAnnotations(),
+                    latest.getMetadata().getAnnotations());
             context.update(latest);
             if (annotated && prepared && !stopping) {
                 // As a real kubelet does, which syncs a pod after each change.

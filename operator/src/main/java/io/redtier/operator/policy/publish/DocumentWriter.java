@@ -1,10 +1,5 @@
 package io.redtier.operator.policy.publish;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Collections;
-import io.redtier.operator.policy.watch.ReadyPods;
-import io.redtier.operator.policy.rules.ClusterFacts;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -12,6 +7,7 @@ import io.redtier.operator.policy.model.Generations;
 import io.redtier.operator.policy.model.Generations.Published;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.Resolution;
@@ -19,18 +15,22 @@ import io.redtier.operator.policy.rules.WorkloadInputs;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.operator.policy.watch.ReadyPods;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the document of a workload and what its instances need for it, in an order that is safe for them, or withdraws it.
@@ -92,7 +92,7 @@ final class DocumentWriter {
         state.documents().allow(known.endpoints(), users, problems);
         boolean changed = configMaps.apply(document, owners);
         Set<ClusterId> sources = replacedSources(named, inputs);
-        if (changed && !Collections.disjoint(sources, state.clusters())) {
+        if (document.generation() != state.generation() && !Collections.disjoint(sources, state.clusters())) {
             // A source accepts no writes after the promotion, so its instances cannot get the document from Redis.
             state.volumeRefresh().request();
         }

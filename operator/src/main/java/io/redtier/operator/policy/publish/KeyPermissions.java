@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.publish;
 
-import io.redtier.operator.policy.watch.PublishedDocuments;
-import io.redtier.operator.policy.rules.KeyClaim;
 import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.policy.rules.KeyClaim;
+import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.Map;

@@ -1,11 +1,8 @@
 package io.redtier.operator.policy.rules;
 
-import io.redtier.crds.rediscluster.SourcePhase;
-import io.redtier.crds.rediscluster.SourceStatus;
-import io.redtier.crds.rediscluster.SourceSpec;
-import io.redtier.crds.ClusterKind;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.redtier.crds.ClusterKind;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalProperties;
 import io.redtier.crds.externalredis.ExternalRedis;
@@ -21,6 +18,9 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.crds.rediscluster.SourcePhase;
+import io.redtier.crds.rediscluster.SourceSpec;
+import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.crds.rediscluster.TlsStatus;
 import io.redtier.crds.usage.ClusterUsageStatus;
@@ -63,7 +63,8 @@ public record ClusterFacts(
         boolean observed,
         boolean sharded,
         List<String> missingCommands,
-        Set<String> overBudget, Source source) {
+        Set<String> overBudget,
+        Source source) {
 
     private static final String NO_EVICTION = "noeviction";
 
@@ -104,7 +105,9 @@ public record ClusterFacts(
                 services(id, mode),
                 true,
                 false,
-                List.of(), Set.of(), null);
+                List.of(),
+                Set.of(),
+                null);
     }
 
     /** Reads them off the object; fields that the schema would have filled count as their defaults. */
@@ -123,7 +126,8 @@ public record ClusterFacts(
                 true,
                 false,
                 List.of(),
-                overBudget(cluster), source(cluster));
+                overBudget(cluster),
+                source(cluster));
     }
 
     private static Source source(RedisCluster cluster) {
@@ -131,7 +135,8 @@ public record ClusterFacts(
         return status.map(SourceStatus::getExternalRedis)
                 .or(() -> Optional.ofNullable(cluster.getSpec().getSource()).map(SourceSpec::getExternalRedis))
                 .map(name -> new Source(
-                        ClusterId.of(ClusterKind.ExternalRedis, cluster.getMetadata().getNamespace(), name),
+                        ClusterId.of(
+                                ClusterKind.ExternalRedis, cluster.getMetadata().getNamespace(), name),
                         status.map(SourceStatus::getPhase).orElse(null) == SourcePhase.Promoted))
                 .orElse(null);
     }
@@ -163,7 +168,9 @@ public record ClusterFacts(
                 route(spec, found),
                 found.getServer() != null,
                 properties.sharded(),
-                properties.missingCommands(), Set.of(), null);
+                properties.missingCommands(),
+                Set.of(),
+                null);
     }
 
     private static Route route(ExternalRedisSpec spec, ExternalRedisStatus found) {

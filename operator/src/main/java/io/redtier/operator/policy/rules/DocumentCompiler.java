@@ -179,7 +179,8 @@ public final class DocumentCompiler {
         part.clusters().forEach(name -> clusters.put(name, known.get(name)));
         Map<String, CacheEntry> caches = new HashMap<>(part.caches());
         caches.replaceAll((name, cache) -> OverBudget.mark(cache, isOverBudget(cache, inputs)));
-        clusters.putAll(SourceMoves.aliases(new PolicyPart(caches, part.locks(), part.queues(), part.limits()), inputs));
+        clusters.putAll(
+                SourceMoves.aliases(new PolicyPart(caches, part.locks(), part.queues(), part.limits()), inputs));
         return PolicyDocument.of(inputs.workload(), clusters, caches, part.locks(), part.limits())
                 .withQueues(part.queues());
     }

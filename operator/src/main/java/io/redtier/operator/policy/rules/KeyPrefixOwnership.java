@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.rules;
 
-import java.util.ArrayList;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -76,16 +76,18 @@ public final class KeyPrefixOwnership {
     /** Returns the claims on sources as claims on their copies, which contain the same keys. */
     private List<KeyClaim> copied(WorkloadInputs inputs) {
         List<KeyClaim> claims = new ArrayList<>();
-        inputs.policies().stream().flatMap(policy -> policy.keyClaims().stream()).forEach(wanted -> {
-            ClusterFacts copy = inputs.clusters().get(wanted.cluster());
-            if (copy != null && copy.source() != null) {
-                ClusterId source = copy.source().id();
-                holders.overlapping(wanted.on(source)).stream()
-                        .flatMap(workload -> held.get(workload).stream())
-                        .filter(claim -> claim.cluster().equals(source))
-                        .forEach(claim -> claims.add(claim.on(copy.id())));
-            }
-        });
+        inputs.policies().stream()
+                .flatMap(policy -> policy.keyClaims().stream())
+                .forEach(wanted -> {
+                    ClusterFacts copy = inputs.clusters().get(wanted.cluster());
+                    if (copy != null && copy.source() != null) {
+                        ClusterId source = copy.source().id();
+                        holders.overlapping(wanted.on(source)).stream()
+                                .flatMap(workload -> held.get(workload).stream())
+                                .filter(claim -> claim.cluster().equals(source))
+                                .forEach(claim -> claims.add(claim.on(copy.id())));
+                    }
+                });
         return claims;
     }
 

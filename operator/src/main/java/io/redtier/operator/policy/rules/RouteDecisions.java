@@ -94,7 +94,7 @@ final class RouteDecisions {
         Map<String, ClusterEntry> clusters = new HashMap<>();
         inputs.clusters().forEach((id, cluster) -> {
             if (inputs.published().clusters().containsKey(id.text())
- && !inputs.published().clusterAliases().containsKey(id.text())
+                    && !inputs.published().clusterAliases().containsKey(id.text())
                     && inputs.admits(cluster, inputs.workload().namespace())) {
                 clusters.put(id.text(), cluster.entry());
             }

@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.status;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -9,6 +8,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.watch.PolicyIndexer;
 import io.redtier.operator.status.Conditions;
@@ -73,7 +73,8 @@ public class PolicyProblemMetrics {
                         Conditions.find(status.getConditions(), PolicyStatuses.ENFORCED).stream()
                                 .filter(condition -> !"True".equals(condition.getStatus()))
                                 // The policies of a standby wait for as long as nothing is wrong.
-                                .filter(condition -> !Reason.WAITING_FOR_PROMOTION.text().equals(condition.getReason())),
+                                .filter(condition ->
+                                        !Reason.WAITING_FOR_PROMOTION.text().equals(condition.getReason())),
                         Conditions.find(status.getConditions(), PolicyStatuses.NOT_INTERCEPTED).stream()
                                 .filter(condition -> "True".equals(condition.getStatus())))
                 .toList();

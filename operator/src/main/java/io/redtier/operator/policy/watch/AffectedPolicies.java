@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.watch;
 
-import io.redtier.crds.ClusterKind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.ClusterKind;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.policy.model.ClusterConnection;
 import io.redtier.operator.policy.model.ClusterObject;
@@ -82,7 +82,8 @@ final class AffectedPolicies {
             // The claim also counted on copies of the ExternalRedis, which are in its namespace.
             tell(book.all().stream()
                     .filter(policy -> policy.clusters().stream()
-                            .filter(cluster -> cluster.namespace().equals(keys.cluster().namespace()))
+                            .filter(cluster ->
+                                    cluster.namespace().equals(keys.cluster().namespace()))
                             .anyMatch(cluster -> keys.on(cluster).isWantedBy(policy)))
                     .map(Policy::id));
         }

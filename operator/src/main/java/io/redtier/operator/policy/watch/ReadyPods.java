@@ -53,7 +53,11 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
     public List<Pod> all(Workload workload) {
         return watch.podSelector(workload)
                 .or(() -> selected(workload).map(Count::selector))
-                .map(selector -> client.pods().inNamespace(workload.namespace()).withLabelSelector(selector).list().getItems())
+                .map(selector -> client.pods()
+                        .inNamespace(workload.namespace())
+                        .withLabelSelector(selector)
+                        .list()
+                        .getItems())
                 .orElse(List.of());
     }
 

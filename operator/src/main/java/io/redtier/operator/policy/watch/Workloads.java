@@ -71,7 +71,9 @@ final class Workloads {
         if (owner instanceof StatefulSet set) {
             return Optional.ofNullable(set.getSpec().getSelector());
         }
-        return owner instanceof DaemonSet set ? Optional.ofNullable(set.getSpec().getSelector()) : Optional.empty();
+        return owner instanceof DaemonSet set
+                ? Optional.ofNullable(set.getSpec().getSelector())
+                : Optional.empty();
     }
 
     private static Optional<Integer> ready(HasMetadata owner) {

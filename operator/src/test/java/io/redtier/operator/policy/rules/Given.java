@@ -103,6 +103,20 @@ final class Given {
         return this;
     }
 
+    /** A durable RedisCluster in shop that copies an ExternalRedis, in a phase of {@code status.source}. */
+    Given copy(String name, String source, String phase) {
+        ClusterFacts facts = ClusterFacts.of(Serialization.unmarshal("""
+                metadata: {namespace: shop, name: %s}
+                spec:
+                  mode: Sentinel
+                  memory: {maxMemory: 64Mi, policy: noeviction}
+                  persistence: {mode: AppendOnly, size: 1Gi}
+                status: {source: {externalRedis: %s, phase: %s}}
+                """.formatted(name, source, phase), RedisCluster.class));
+        clusters.put(facts.id(), facts);
+        return this;
+    }
+
     Given safeCluster() {
         return cluster("shop/shop", "noeviction", "");
     }
