@@ -4,10 +4,10 @@ import static io.redtier.devcluster.ClusterFixture.container;
 import static io.redtier.devcluster.ClusterFixture.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ContainerLifecycleIT {
     @RegisterExtension
-    static final EmbeddedClusterExtension CLUSTER =
-            new EmbeddedClusterExtension(EmbeddedCluster.builder().crashBackoff(Duration.ofMillis(300)).volumeRefresh(Duration.ofHours(1)));
+    static final EmbeddedClusterExtension CLUSTER = new EmbeddedClusterExtension(
+            EmbeddedCluster.builder().crashBackoff(Duration.ofMillis(300)).volumeRefresh(Duration.ofHours(1)));
 
     private static ClusterFixture pods;
 
@@ -57,7 +57,12 @@ class ContainerLifecycleIT {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"a\":\"b\"}}}");
 
         pods.awaitTrue("it sees the Secret", () -> pods.log("annotated").contains("arrived"));
-        pods.client().pods().inNamespace("lifecycle").withName("annotated").withGracePeriod(0).delete();
+        pods.client()
+                .pods()
+                .inNamespace("lifecycle")
+                .withName("annotated")
+                .withGracePeriod(0)
+                .delete();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -18,8 +17,11 @@ import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -232,7 +234,8 @@ class MoveToCopyMockTest {
                 .inNamespace(NAMESPACE)
                 .withName("legacy")
                 .editStatus(external -> {
-                    external.setStatus(Serialization.unmarshal("""
+                    external.setStatus(
+                            Serialization.unmarshal("""
                             server: Redis 7.0.15
                             evictionPolicy: noeviction
                             appendOnly: true
@@ -324,11 +327,12 @@ class MoveToCopyMockTest {
         for (Map.Entry<String, String> entry : binding.entrySet()) {
             write("binding", entry.getKey(), Base64.getDecoder().decode(entry.getValue()));
         }
-        String document = world.configMap(NAMESPACE).getData().get("policies.json");
-        write(
-                "policy",
-                "policies.json",
-                document.replace("copy." + NAMESPACE + ".svc", copy.host()).getBytes(StandardCharsets.UTF_8));
+        String published = world.configMap(NAMESPACE).getData().get("policies.json");
+        String resolved = published.replace("copy." + NAMESPACE + ".svc", copy.host());
+        PolicyDocument document = PolicyDocuments.read(resolved.getBytes(StandardCharsets.UTF_8));
+        // A changed document needs a higher generation, or it conflicts with the one in Redis.
+        long generation = document.generation() + (resolved.equals(published) ? 0 : 1);
+        write("policy", "policies.json", PolicyDocuments.write(document.withGeneration(generation)));
     }
 
     private void write(String volume, String name, byte[] content) throws IOException {

@@ -1,11 +1,11 @@
 package io.redtier.operator.policy.rules;
 
-import io.redtier.operator.policy.publish.KeyPermissions;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.policy.publish.KeyPermissions;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Instant;
@@ -105,7 +105,8 @@ final class Given {
 
     /** A durable RedisCluster in shop that copies an ExternalRedis, in a phase of {@code status.source}. */
     Given copy(String name, String source, String phase) {
-        ClusterFacts facts = ClusterFacts.of(Serialization.unmarshal("""
+        ClusterFacts facts =
+                ClusterFacts.of(Serialization.unmarshal("""
                 metadata: {namespace: shop, name: %s}
                 spec:
                   mode: Sentinel
