@@ -2076,8 +2076,8 @@ spec:
                     type: string
                   resources:
                     description: 'CPU and memory of the relay, which forwards the
-                      replication stream of the source. Default: requests of 100m
-                      CPU and 128Mi, and a limit of 512Mi.'
+                      replication stream of the source. Default: the resources of
+                      an injected sidecar.'
                     properties:
                       limits:
                         description: Maximum resources that the container may use.
@@ -2658,8 +2658,8 @@ spec:
                   is kept after the promotion.
                 properties:
                   bytesCopied:
-                    description: Bytes of snapshots and writes that the relay has
-                      forwarded since it started.
+                    description: Bytes of the source's snapshot that the Redis nodes
+                      have received.
                     type: integer
                   comparedAt:
                     description: Time when the data of the copy was compared with
@@ -2726,6 +2726,10 @@ spec:
                   startedAt:
                     description: Time when the source passed the checks and the copy
                       started. Absent until then.
+                    type: string
+                  writeCounters:
+                    description: Number of write commands that each primary of the
+                      source had run at the promotion.
                     type: string
                   writePauseMillis:
                     description: Number of milliseconds for which the promotion paused

@@ -123,7 +123,7 @@ public final class ForeignServers implements AutoCloseable {
     }
 
     /** Waits until a sentinel could promote a replica. */
-    void awaitKnown(String sentinel, RedisProcess replica) {
+    public void awaitKnown(String sentinel, RedisProcess replica) {
         await("the sentinel knows the replica").atMost(PATIENCE).until(() -> {
             try (Jedis jedis = new Jedis(new HostAndPort(sentinel, 26379))) {
                 jedis.auth(SENTINEL_PASSWORD);
