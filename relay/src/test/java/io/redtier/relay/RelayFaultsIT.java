@@ -71,6 +71,20 @@ class RelayFaultsIT extends RelayFixture {
     }
 
     @Test
+    void protectsAFirstCopyWhoseSourceRestartsWhileTheNodeLoadsIt() throws IOException {
+        Server primary = filled();
+        Server follower = follower("redis-server", PORT, "key-load-delay 3000");
+        startRelay();
+        await().until(() -> status(0).links().stream().anyMatch(link -> link.state() == State.Loading));
+
+        primary.close();
+        primary.start();
+
+        awaitProblem(0, Reason.ResyncNeedsApproval);
+        assertThat(follower.keys()).isEqualTo(1000);
+    }
+
+    @Test
     void followsASourceThatRestartsWithItsData() throws IOException {
         Server primary = filled("appendonly yes");
         primary.run("BGREWRITEAOF");

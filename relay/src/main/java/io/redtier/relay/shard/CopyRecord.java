@@ -41,6 +41,13 @@ final class CopyRecord {
         }
     }
 
+    /** Records that a node is loading the first snapshot. It will have a complete copy even if the source is lost now. */
+    synchronized void expect(SourceState state, String replicationId) {
+        if (memo == null) {
+            remember(Memo.of(state, replicationId));
+        }
+    }
+
     private void remember(Memo next) {
         memo = next;
         if (published == null || next.supersedes(published)) {

@@ -188,6 +188,14 @@ final class Link implements AutoCloseable {
         return progress.held();
     }
 
+    SourceState latest() {
+        return progress.latest();
+    }
+
+    boolean isLoading() {
+        return progress.state() == State.Loading;
+    }
+
     String replicationId() {
         return replicationId;
     }

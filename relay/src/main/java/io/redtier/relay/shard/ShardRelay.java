@@ -138,6 +138,9 @@ public final class ShardRelay implements AutoCloseable {
         } finally {
             if (link != null) {
                 confirm(link);
+                if (link.isLoading()) {
+                    copy.expect(link.latest(), link.replicationId());
+                }
                 links.remove(link);
             }
         }
