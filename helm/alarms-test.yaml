@@ -160,6 +160,23 @@ tests:
           - {labels: '{alertname="RedtierPolicyNotEnforced", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedtierSidecarMissing", namespace="bad", rediscluster="shop"}', value: 1}
 
+  - name: a standby falls behind, and the source of a promoted RedisCluster is written
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redtier_rediscluster_source_lag_seconds{namespace="bad", name="standby"}', values: '0x10 60+60x49'}
+      # A full resynchronization of three minutes.
+      - {series: 'redtier_rediscluster_source_lag_seconds{namespace="good", name="standby"}', values: '1x16 60+60x3 1x39'}
+      - {series: 'redtier_rediscluster_source_writable{namespace="bad", name="shop"}', values: '0x19 1x40'}
+      - {series: 'redtier_rediscluster_source_writable{namespace="good", name="shop"}', values: '0x60'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 16m, exp_samples: []}
+      - expr: count by (alertname, namespace, rediscluster) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="RedisSourceLagHigh", namespace="bad", rediscluster="standby"}', value: 1}
+          - {labels: '{alertname="RedisSourceWritable", namespace="bad", rediscluster="shop"}', value: 1}
+
   - name: a namespace exceeds its budget twice
     interval: 1m
     input_series:

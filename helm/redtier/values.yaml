@@ -130,6 +130,8 @@ alarms:
     diskPercent: 80
     # Number of days before a certificate expires.
     certificateDays: 14
+    # Number of seconds by which a RedisCluster is behind its source.
+    sourceLagSeconds: 60
 
 # Grafana dashboards, as ConfigMaps that the Grafana sidecar discovers by label.
 dashboards:

@@ -174,6 +174,23 @@ groups:
           summary: A scheduled backup is overdue
           description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} has no verified backup for its most recent scheduled time.
           runbook_url: docs/runbooks.md#redisbackupoverdue
+      - alert: RedisSourceLagHigh
+        expr: |
+          redtier_rediscluster_source_lag_seconds
+            > 60 # sourceLagSeconds
+        for: 5m
+        labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: A standby or a migration is behind its source
+          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} behind its source. A forced promotion would lose the writes of that period.
+          runbook_url: docs/runbooks.md#redissourcelaghigh
+      - alert: RedisSourceWritable
+        expr: redtier_rediscluster_source_writable > 0
+        labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: The source of a promoted RedisCluster accepts writes again
+          description: The source of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} has lost its write fence or received writes since the promotion. These writes do not reach the RedisCluster.
+          runbook_url: docs/runbooks.md#redissourcewritable
   - name: redtier
     rules:
       - alert: RedtierPolicyNotEnforced

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import redis.clients.jedis.exceptions.JedisException;
@@ -32,6 +33,9 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @ApplicationScoped
 public class Migration {
+
+    /** The reasons of the condition {@code SourceFenced} that need an alert. */
+    public static final Set<String> SOURCE_WRITABLE = Set.of(SourceWatch.WRITTEN, SourceWatch.LIFTED);
 
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -153,7 +157,8 @@ public class Migration {
             return new SourceWatch(cluster.getSpec().getSource().getPromote(), null)
                     .check(nodes(external), sincePromotion);
         }
-        return watches.computeIfAbsent(uid(cluster), uid -> new SourceWatch(status.getPromotion(), null))
+        return watches.computeIfAbsent(
+                        uid(cluster), uid -> new SourceWatch(status.getPromotion(), status.getWriteCounters()))
                 .check(nodes(external), sincePromotion);
     }
 

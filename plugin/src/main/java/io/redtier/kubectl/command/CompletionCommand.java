@@ -39,6 +39,8 @@ final class CompletionCommand implements Callable<Integer> {
             Kind.RedisCluster,
             "failover",
             Kind.RedisCluster,
+            "promote",
+            Kind.RedisCluster,
             "restart",
             Kind.RedisCluster,
             "approve",

@@ -22,6 +22,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             TopCommand.class,
             SlowlogCommand.class,
             FailoverCommand.class,
+            PromoteCommand.class,
             RestartCommand.class,
             ApproveCommand.class,
             PurgeCommand.class,

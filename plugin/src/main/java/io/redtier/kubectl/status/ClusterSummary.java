@@ -19,6 +19,7 @@ import java.util.TreeMap;
  *
  * @param ready whether clients can write now
  * @param shards one without a number, unless the mode is Cluster
+ * @param source null unless the RedisCluster follows a source, or is promoted and still names it
  * @param plan what the operator does next
  * @param waiting what it waits for
  */
@@ -31,6 +32,7 @@ public record ClusterSummary(
         boolean ready,
         String version,
         List<Shard> shards,
+        SourceSummary source,
         List<Planned> plan,
         List<Waiting> waiting) {
 
@@ -65,6 +67,9 @@ public record ClusterSummary(
                 isReady(status),
                 status.getVersion(),
                 shards(Optional.ofNullable(status.getNodes()).orElse(List.of())),
+                cluster.path("spec").has("source") && status.getSource() != null
+                        ? SourceSummary.of(status.getSource())
+                        : null,
                 Optional.ofNullable(status.getPlan()).orElse(List.of()).stream()
                         .filter(step -> !Boolean.TRUE.equals(step.getDeferred())) // a condition tells of those
                         .map(step -> new Planned(step.getStep(), step.getReason()))
@@ -72,10 +77,16 @@ public record ClusterSummary(
                 status.getConditions() == null ? List.of(unseen()) : Waiting.of(status));
     }
 
-    /** Whether clients can write, and nobody has to do anything about it. */
+    /** Returns whether clients can write, or the copy of a source is on course, and no action is needed. */
     @JsonIgnore
     public boolean isWell() {
-        return ready && waiting.stream().noneMatch(one -> one.on().equals(Waiting.PERSON));
+        return (ready || isOnCourse())
+                && waiting.stream().noneMatch(one -> one.on().equals(Waiting.PERSON));
+    }
+
+    @JsonIgnore
+    boolean isOnCourse() {
+        return source != null && source.isOnCourse();
     }
 
     private static Waiting unseen() {

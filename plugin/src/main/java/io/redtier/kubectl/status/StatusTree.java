@@ -33,6 +33,9 @@ public final class StatusTree {
 
     private Tree tree() {
         List<Tree> branches = new ArrayList<>(nodes());
+        if (cluster.source() != null) {
+            branches.add(Tree.leaf(line(cluster.source())));
+        }
         if (!cluster.plan().isEmpty()) {
             branches.add(new Tree(
                     style.strong("next"),
@@ -47,15 +50,28 @@ public final class StatusTree {
 
     private String headline() {
         String phase = Objects.requireNonNullElse(cluster.phase(), "Unknown");
-        UnaryOperator<String> how =
-                phase.equals("Ready") ? style::good : cluster.ready() ? style::doubtful : style::bad;
+        UnaryOperator<String> how = phase.equals("Ready")
+                ? style::good
+                : cluster.ready() || cluster.isOnCourse() ? style::doubtful : style::bad;
         return Stream.of(
                         style.strong(SafeText.of(cluster.namespace() + "/" + cluster.name())),
                         cluster.mode(),
                         how.apply(phase),
                         cluster.version(),
-                        cluster.ready() ? null : style.bad("not accepting writes"))
+                        cluster.ready() ? null : cluster.isOnCourse() ? "read-only" : style.bad("not accepting writes"))
                 .filter(Objects::nonNull)
+                .collect(Collectors.joining("  "));
+    }
+
+    private String line(SourceSummary source) {
+        String phase = Objects.toString(source.phase(), "Unknown");
+        return Stream.concat(
+                        Stream.of(
+                                "source " + SafeText.of(Objects.toString(source.externalRedis(), "")),
+                                source.isOnCourse() || source.promotedAt() != null
+                                        ? style.good(phase)
+                                        : style.bad(phase)),
+                        source.details().stream().map(SafeText::of))
                 .collect(Collectors.joining("  "));
     }
 

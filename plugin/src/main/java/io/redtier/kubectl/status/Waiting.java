@@ -50,6 +50,9 @@ public record Waiting(String on, String reason, String message, List<Approval> a
             "RollingOut",
             MAINTENANCE,
             "DryRun",
+            "ReadOnly",
+            "Checking",
+            "Copying",
             "NoLoadYet",
             "Updating",
             "WaitingForWindow",
@@ -58,6 +61,8 @@ public record Waiting(String on, String reason, String message, List<Approval> a
 
     /** The others tell of weaknesses. */
     private static final Set<String> ESSENTIAL = Set.of("Ready", "Degraded", "ConfigurationApplied", "UsersApplied");
+
+    private static final Set<String> SOURCE_TYPES = Set.of("SourceCompatible", "Following", "Promoted");
 
     public Waiting {
         approvals = List.copyOf(approvals);
@@ -100,9 +105,25 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                 .orElse(Optional.ofNullable(condition.getMessage()).orElse(""));
     }
 
+    private static String onSource(String reason) {
+        return switch (reason) {
+            case "WaitingForPods", "RelayStarting", "NodesDisconnected" -> PODS;
+            case "Comparing", "CheckingForWrites", "CommandFailed", "PromotionNotRecorded", "Promoting" -> OPERATOR;
+            case "CopyIncomplete", "CopyBehind", "CopyNotFollowing", "TransferFailed" -> "the copy";
+            case "SourceFailover", "SourceNotPrimary" -> "the source";
+            default -> PERSON;
+        };
+    }
+
     private static String on(Condition condition) {
         if (condition.getType().equals(MAINTENANCE) && condition.getReason().equals("Waiting")) {
             return "the maintenance window";
+        }
+        if (SOURCE_TYPES.contains(condition.getType())) {
+            return onSource(condition.getReason());
+        }
+        if (condition.getType().equals("SourceFenced")) {
+            return Set.of("SourceWritten", "FenceLifted").contains(condition.getReason()) ? PERSON : "";
         }
         if (!ESSENTIAL.contains(condition.getType())) {
             return "";

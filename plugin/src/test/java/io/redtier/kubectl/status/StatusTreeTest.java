@@ -115,6 +115,35 @@ class StatusTreeTest {
                         "shop/new  Standalone  Unknown  not accepting writes\n└─ waits for the operator (NotObserved)");
     }
 
+    @Test
+    void aStandbyIsHealthyUntilItsReplicationIsInterrupted() throws IOException {
+        String standby = """
+            metadata: {namespace: shop, name: shop}
+            spec: {mode: Standalone, source: {externalRedis: old}}
+            status:
+              phase: Progressing
+              source: {externalRedis: old, phase: Copying, bytesCopied: 3145728, estimatedSecondsRemaining: 12}
+              conditions:
+                - {type: Ready, status: "False", reason: ReadOnly, message: follows old}
+                - {type: Following, status: "False", reason: Copying, message: MESSAGE}
+            """;
+        String interrupted = standby.replace("phase: Copying", "phase: Interrupted")
+                .replace("estimatedSecondsRemaining: 12", "lagSeconds: 90, lastInSyncAt: noon")
+                .replace("reason: Copying", "reason: SourceUnreachable");
+
+        assertThat(draw(standby)).isEqualTo("""
+                shop/shop  Standalone  Progressing  read-only
+                └─ source old  Copying  3 MiB copied  about 12 s remaining
+                """);
+        assertThat(ClusterSummary.of(YAML.readTree(standby)).isWell()).isTrue();
+        assertThat(draw(interrupted)).isEqualTo("""
+                shop/shop  Standalone  Progressing  not accepting writes
+                ├─ source old  Interrupted  3 MiB copied  lag 90 s  last in sync at noon
+                └─ waits for you (SourceUnreachable): MESSAGE
+                """);
+        assertThat(ClusterSummary.of(YAML.readTree(interrupted)).isWell()).isFalse();
+    }
+
     private static String draw(String yaml) throws IOException {
         ClusterSummary cluster = ClusterSummary.of(YAML.readTree(yaml));
         return String.join("\n", StatusTree.of(cluster, new Style(false)).lines()) + "\n";

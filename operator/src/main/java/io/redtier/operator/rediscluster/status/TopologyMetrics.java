@@ -41,6 +41,7 @@ public class TopologyMetrics {
         Meters of = meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)));
         of.uncovered.set(uncoveredSlots(now));
         int successors = of.unplanned.count(cluster.getStatus(), now, terminating, at);
+        of.source.update(now);
         of.failovers.increment(Following.hasCopy(cluster) ? 0 : successors);
         of.showPods(now.getNodes().stream()
                 .collect(Collectors.toMap(NodeStatus::getPod, node -> Boolean.TRUE.equals(node.getReady()))));
@@ -84,9 +85,11 @@ public class TopologyMetrics {
         private final UnplannedFailovers unplanned = new UnplannedFailovers();
         private final Counter failovers;
         private final MultiGauge pods;
+        private final SourceMeters source;
         private Map<String, Boolean> shown = Map.of();
 
         Meters(MeterRegistry registry, Tags tags) {
+            source = new SourceMeters(registry, tags);
             uncoveredSlots = Gauge.builder("redtier.rediscluster.uncovered.slots", uncovered, AtomicInteger::get)
                     .description("Number of slots that no node serves (Cluster mode)")
                     .tags(tags)
@@ -119,6 +122,7 @@ public class TopologyMetrics {
 
         void remove(MeterRegistry registry) {
             showPods(Map.of());
+            source.remove();
             List.of(uncoveredSlots, failoverUnavailable, failovers).forEach(registry::remove);
         }
     }

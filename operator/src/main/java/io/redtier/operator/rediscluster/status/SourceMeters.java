@@ -1,0 +1,68 @@
+package io.redtier.operator.rediscluster.status;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.operator.migration.Migration;
+import io.redtier.operator.rediscluster.follow.FollowReport;
+import io.redtier.operator.status.Conditions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The metrics of one RedisCluster about its source. Each series exists only while it has a value. Thread-safe. */
+final class SourceMeters {
+
+    private final MeterRegistry registry;
+    private final Tags tags;
+    private final Series lagSeconds =
+            new Series("redtier.rediscluster.source.lag", "seconds", "Time by which the copy is behind its source");
+    private final Series lagBytes = new Series(
+            "redtier.rediscluster.source.unapplied",
+            "bytes",
+            "Bytes of the source's replication stream that the copy has not applied");
+    private final Series writable = new Series(
+            "redtier.rediscluster.source.writable",
+            null,
+            "1 if the source has received writes or lost its fence since the promotion, otherwise 0");
+
+    SourceMeters(MeterRegistry registry, Tags tags) {
+        this.registry = registry;
+        this.tags = tags;
+    }
+
+    synchronized void update(RedisClusterStatus status) {
+        Optional<SourceStatus> following =
+                Optional.ofNullable(status.getSource()).filter(source -> source.getPromotedAt() == null);
+        lagSeconds.set(following.map(SourceStatus::getLagSeconds));
+        lagBytes.set(following.map(SourceStatus::getLagBytes));
+        writable.set(Conditions.find(status.getConditions(), FollowReport.FENCED)
+                .map(fenced -> Migration.SOURCE_WRITABLE.contains(fenced.getReason()) ? 1L : 0L));
+    }
+
+    synchronized void remove() {
+        List.of(lagSeconds, lagBytes, writable).forEach(series -> series.set(Optional.empty()));
+    }
+
+    private final class Series {
+        private final AtomicLong value = new AtomicLong();
+        private final Gauge.Builder<AtomicLong> builder;
+        private Gauge gauge;
+
+        Series(String name, String unit, String description) {
+            builder = Gauge.builder(name, value, AtomicLong::get).baseUnit(unit).description(description);
+        }
+
+        void set(Optional<Long> current) {
+            current.ifPresent(value::set);
+            if (current.isPresent() && gauge == null) {
+                gauge = builder.tags(tags).register(registry);
+            } else if (current.isEmpty() && gauge != null) {
+                registry.remove(gauge);
+                gauge = null;
+            }
+        }
+    }
+}
