@@ -668,6 +668,21 @@ spec:
                         message: 'limit 0 rejects all requests; remove burst and queueSize,
                           or set limit: 1 or more'
                         rule: self.limit > 0 || (!has(self.burst) && !has(self.queueSize))
+                    reservation:
+                      description: 'Lets each instance reserve batches of tokens for
+                        busy subjects, and decide without a round trip to Redis. The
+                        limit is never exceeded, but a subject can be rejected slightly
+                        early. Set {} to enable it. Default: Redis counts every request.'
+                      properties:
+                        percent:
+                          default: 5
+                          description: 'The largest batch that one instance reserves,
+                            in percent of what the subject has left. Other instances
+                            cannot use the tokens of a batch. Default: 5.'
+                          maximum: 25.0
+                          minimum: 1.0
+                          type: integer
+                      type: object
                     response:
                       default: {}
                       description: The response to a rejected request.
@@ -895,6 +910,15 @@ spec:
                       remove it, or set algorithm: TokenBucket'
                     rule: '!has(self.responseCost) || (self.algorithm != ''Concurrency''
                       && !has(self.rate.queueSize))'
+                  - fieldPath: .reservation
+                    message: 'reservation does not apply to SlidingWindowLog, Concurrency
+                      or a queue; remove it, or set algorithm: TokenBucket'
+                    rule: '!has(self.reservation) || (self.algorithm != ''SlidingWindowLog''
+                      && self.algorithm != ''Concurrency'' && !has(self.rate.queueSize))'
+                  - fieldPath: .reservation
+                    message: reservation cannot be combined with responseCost; remove
+                      one of them
+                    rule: '!has(self.reservation) || !has(self.responseCost)'
                 description: Limits by name.
                 maxProperties: 64
                 minProperties: 1

@@ -11,6 +11,9 @@ import java.util.Set;
  * clusters, or in mode Cluster in different slots, are asked one place after the other; if a later one rejects, the
  * request is given back to the earlier ones, so that they count it for a moment.
  *
+ * <p>Two kinds of requests need no round trip: those of a subject that floods a limit, and those that a limit with {@code
+ * reservation} has reserved tokens for. For such subjects, a reset or another instance's refund takes up to a second.
+ *
  * <p>While Redis is unavailable each limit's {@code onRedisFailure} decides; no exception is thrown. A call whose reply
  * was lost is not repeated, so the request may have been counted.
  */
@@ -20,6 +23,16 @@ public interface RateLimiter {
 
     /** Checks a request against every limit whose {@code when} it matches. Without any it is allowed. */
     Decision check(RequestAttributes request);
+
+    /**
+     * Does the same as {@link #check(RequestAttributes)} if that needs neither Redis nor the verification of a token, so
+     * it may be called on an event loop. The decision needs no {@linkplain #issueTickets ticket} and has no delay.
+     *
+     * @return empty if nothing was counted, and the request still has to be checked
+     */
+    default Optional<Decision> checkInMemory(RequestAttributes request) {
+        return Optional.empty();
+    }
 
     /**
      * Whether a request matches the {@code when} of any limit. If not, it is allowed, and {@link

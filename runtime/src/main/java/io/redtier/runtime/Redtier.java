@@ -44,8 +44,13 @@ public final class Redtier implements AutoCloseable {
 
     private Redtier(RedtierSettings settings) {
         this.json = settings.json;
-        this.handles =
-                new HandleFactory(settings.connections(), settings.instanceName, json, settings.meters, settings.time);
+        this.handles = new HandleFactory(
+                settings.connections(),
+                settings.instanceName,
+                json,
+                settings.meters,
+                settings.time,
+                settings.limitsInMemory);
         this.policies = handles.policies();
         this.objectCaches = handles.objectCaches(settings.objectCaches);
         policies.reportUntrustedProxies(settings.untrustedProxies);
@@ -352,6 +357,16 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder sharedRoundTrips(boolean shared) {
             settings.sharedRoundTrips = shared;
+            return this;
+        }
+
+        /**
+         * Sets whether rate limits may reject floods and use reserved tokens without a round trip. With false, Redis
+         * decides every request. The default is true, unless the system property {@code redtier.limitsInMemory} or
+         * REDTIER_LIMITS_IN_MEMORY is false.
+         */
+        public Builder limitsInMemory(boolean enabled) {
+            settings.limitsInMemory = enabled;
             return this;
         }
 

@@ -38,6 +38,7 @@ final class RedtierSettings {
     Time time = Time.system();
     String instanceName = hostName();
     boolean sharedRoundTrips = isOn("redtier.sharedRoundTrips", "REDTIER_SHARED_ROUND_TRIPS");
+    boolean limitsInMemory = isOn("redtier.limitsInMemory", "REDTIER_LIMITS_IN_MEMORY");
     final List<Consumer<PolicyDocument>> listeners = new ArrayList<>();
     Supplier<List<String>> untrustedProxies = List::of;
     Supplier<GatewayCalls> gatewayCalls = () -> null;

@@ -121,6 +121,27 @@ class ClusterModeLimitsIT extends OnRedisCluster {
     }
 
     @Test
+    void reservesTokensInSeveralSlotsAndReturnsThemOnClose() {
+        Rate rate = new Rate(1_000_000, DAY, null);
+        LimitEntry.Reservation reservation = new LimitEntry.Reservation(5);
+        Map<String, LimitEntry> limits = Map.of(
+                "a-user", limit("a-user", Algorithm.FixedWindow, rate).withReservation(reservation),
+                "b-address", byAddress("b-address", rate).withReservation(reservation));
+        RequestAttributes request = request("busy", "192.0.2.9");
+        long allowed = 1;
+        try (Redtier redtier = redtier(limits)) {
+            for (; redtier.limiter().checkInMemory(request).isEmpty(); allowed++) {
+                assertThat(redtier.limiter().check(request).allowed()).isTrue();
+            }
+        }
+        try (Redtier redtier = redtier(limits)) {
+            assertThat(redtier.limiter().peek(request).limits())
+                    .extracting(Decision.Limit::remaining)
+                    .containsExactly(rate.limit() - allowed, rate.limit() - allowed);
+        }
+    }
+
+    @Test
     void limitsOfOneSubjectAreOneCall() {
         Map<String, LimitEntry> limits = Map.of(
                 "a", limit("a", Algorithm.FixedWindow, RATE),

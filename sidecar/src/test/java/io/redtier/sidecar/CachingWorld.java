@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.NearCache;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
@@ -61,6 +62,16 @@ final class CachingWorld implements AutoCloseable {
             Map<String, LimitEntry> limits,
             List<Network> trustedProxies)
             throws IOException {
+        this(directory, caches, limits, trustedProxies, Time.system());
+    }
+
+    CachingWorld(
+            Path directory,
+            Map<String, CacheEntry> caches,
+            Map<String, LimitEntry> limits,
+            List<Network> trustedProxies,
+            Time time)
+            throws IOException {
         this.limits = limits;
         this.redis = RedisProcess.start(directory);
         this.caches = new TreeMap<>(caches);
@@ -74,7 +85,7 @@ final class CachingWorld implements AutoCloseable {
                         0,
                         trustedProxies,
                         Duration.ofSeconds(20)),
-                Redtier.builder().document(document()).commandTimeout(Duration.ofSeconds(5)));
+                Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(5)));
         sidecar.start();
         await("Redis is connected to").atMost(Duration.ofSeconds(60)).until(() -> management("/health/ready")
                 .contains("\"shop/shop\":true"));

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +31,7 @@ import redis.clients.jedis.Jedis;
 class GatewayPlansIT {
     private static final SigningKey KEY = SigningKey.generate("one", "ES256");
     private static final String AUTHORIZATION = "Authorization";
+    private static final String RESERVING = "'rate':{'limit':1000000,'window':'1h'},'reservation':{}";
     private static KeyServer issuer;
     private static ServiceWorld world;
 
@@ -51,6 +54,11 @@ class GatewayPlansIT {
                 .route("/header", "header")
                 .settings("header", "{'trustedProxies':['10.0.0.0/8']}")
                 .limit("header", "per-ip", "{'plans':{'from':'Header','name':'X-Plan'," + rates + "}}")
+                .route("/busy", "busy")
+                .limit("busy", "per-user", "{" + bySub + RESERVING + "," + TokenPolicies.jwt(issuer, "Anonymous") + "}")
+                .route("/shared", "shared")
+                .settings("shared", "{'targetsWorkloads':true}")
+                .limit("shared", "per-ip", "{" + RESERVING + "}")
                 .route("/quota", "quota")
                 .settings("quota", "{'targetsWorkloads':true}")
                 .limit(
@@ -93,6 +101,54 @@ class GatewayPlansIT {
         assertThat(allowedWith(token("'sub':'ann','plan':'pro'"))).isEqualTo(4);
         assertThat(allowedWith(token("'sub':'bob'"))).isEqualTo(2);
         assertThat(allowedWith(token("'sub':'vip'"))).isEqualTo(5);
+    }
+
+    private static long metric(String series) {
+        return world.get(world.service.managementPort(), "/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(series))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    /** Repeats a check until the service has decided some in memory, and returns all responses. */
+    private static List<HttpResponse<String>> untilInMemory(String result, Supplier<HttpResponse<String>> check) {
+        String series = "redtier_limit_in_memory_total{result=\"" + result + "\"}";
+        long before = metric(series);
+        List<HttpResponse<String>> responses = new ArrayList<>();
+        while (metric(series) == before) {
+            Stream.generate(check).limit(30).forEach(responses::add);
+        }
+        return responses;
+    }
+
+    @Test
+    void allowsFromReservedTokensAndCountsEachRequestOnce() {
+        String token = token("'sub':'busy'");
+        String tokens = "redtier_limit_tokens_total{result=\"valid\"}";
+        long before = metric(tokens);
+        List<HttpResponse<String>> responses =
+                untilInMemory("allowed", () -> world.check("192.0.2.8", "/busy", AUTHORIZATION, token));
+
+        assertThat(responses)
+                .allMatch(response -> response.statusCode() == 200
+                        && header(response, "RateLimit").startsWith("\"per-user\";r=9"));
+        assertThat(metric(tokens) - before).isEqualTo(responses.size());
+        assertThat(metric("redtier_limit_decisions_total{limit=\"busy/per-user\""))
+                .isEqualTo(responses.size());
+    }
+
+    @Test
+    void aRequestFromReservedTokensStillGetsItsTicket() {
+        assertThat(untilInMemory("allowed", () -> world.check("192.0.2.9", "/shared")))
+                .allMatch(response -> header(response, "Redtier-Counted").matches("[0-9a-f]{32}"));
+    }
+
+    @Test
+    void rejectsAFloodWithoutATokenInMemory() {
+        assertThat(untilInMemory("rejected", () -> world.check("192.0.2.10", "/closed")))
+                .allMatch(response -> response.statusCode() == 401 && header(response, "WWW-Authenticate") != null);
     }
 
     @Test

@@ -74,6 +74,16 @@ import lombok.Data;
         value = "!has(self.responseCost) || (self.algorithm != 'Concurrency' && !has(self.rate.queueSize))",
         message = "responseCost does not apply to Concurrency or to a queue; remove it, or set algorithm: TokenBucket",
         fieldPath = ".responseCost")
+@ValidationRule(
+        value =
+                "!has(self.reservation) || (self.algorithm != 'SlidingWindowLog' && self.algorithm != 'Concurrency' && !has(self.rate.queueSize))",
+        message =
+                "reservation does not apply to SlidingWindowLog, Concurrency or a queue; remove it, or set algorithm: TokenBucket",
+        fieldPath = ".reservation")
+@ValidationRule(
+        value = "!has(self.reservation) || !has(self.responseCost)",
+        message = "reservation cannot be combined with responseCost; remove one of them",
+        fieldPath = ".reservation")
 @Data
 public class LimitSpec {
 
@@ -136,4 +146,8 @@ public class LimitSpec {
     @JsonPropertyDescription(
             "Charges the cost that the app reports in its response, such as the tokens of a language model. The cost can exceed the limit; the subject then has to wait.")
     private ResponseCost responseCost;
+
+    @JsonPropertyDescription(
+            "Lets each instance reserve batches of tokens for busy subjects, and decide without a round trip to Redis. The limit is never exceeded, but a subject can be rejected slightly early. Set {} to enable it. Default: Redis counts every request.")
+    private LimitReservation reservation;
 }

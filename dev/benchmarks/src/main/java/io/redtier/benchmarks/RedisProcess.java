@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -121,6 +123,27 @@ public final class RedisProcess implements AutoCloseable {
                     .mapToDouble(Double::parseDouble)
                     .findFirst()
                     .orElse(Double.NaN);
+        }
+    }
+
+    /** Runs an operation for some time, and returns how many script calls the server got for each run. */
+    public double scriptCallsPerOperation(Load.Operation operation, int threads, Duration time) {
+        LongAdder runs = new LongAdder();
+        try (Jedis redis = connect()) {
+            redis.configResetStat();
+            Load.run(
+                    random -> {
+                        operation.run(random);
+                        runs.increment();
+                    },
+                    threads,
+                    time);
+            return redis.info("commandstats")
+                            .lines()
+                            .filter(line -> line.startsWith("cmdstat_eval"))
+                            .mapToDouble(line -> Double.parseDouble(line.replaceAll(".*:calls=([0-9]+),.*", "$1")))
+                            .sum()
+                    / runs.doubleValue();
         }
     }
 

@@ -25,6 +25,7 @@ import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
+import io.redtier.runtime.limit.InMemoryDecisions;
 import io.redtier.runtime.limit.LimitSemaphore;
 import io.redtier.runtime.limit.ScriptedRateLimiter;
 import io.redtier.runtime.lock.LeaseLock;
@@ -87,9 +88,15 @@ public final class HandleFactory implements AutoCloseable {
      * @param instanceName name of this instance in reports
      * @param json         writes and reads values
      * @param registry     the application's
+     * @param limitsInMemory whether rate limits may decide without a round trip
      */
     public HandleFactory(
-            ConnectionSettings connections, String instanceName, ObjectMapper json, MeterRegistry registry, Time time) {
+            ConnectionSettings connections,
+            String instanceName,
+            ObjectMapper json,
+            MeterRegistry registry,
+            Time time,
+            boolean limitsInMemory) {
         // Besides those of the application's registry: they are what an instance reports to the operator.
         SimpleMeterRegistry own = new SimpleMeterRegistry();
         RecentCounts counts = new RecentCounts(own, System::nanoTime);
@@ -101,8 +108,11 @@ public final class HandleFactory implements AutoCloseable {
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
         this.cacheWorkers = new CacheWorkers(policies, time);
         this.identities = new Identities(() -> policies.current().document(), meters, time.clock());
+        InMemoryDecisions inMemory =
+                new InMemoryDecisions(limitsInMemory, policies, backgroundTasks.operations, meters, time);
+        backgroundTasks.running.add(inMemory);
         this.limiter = new ScriptedRateLimiter(
-                policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations, identities);
+                policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations, identities, inMemory);
         backgroundTasks.running.add(identities);
         policies.prepareWith(document -> identities.prepare(document, FIRST_KEYS_TIMEOUT));
         policies.addListener(document -> identities.update());

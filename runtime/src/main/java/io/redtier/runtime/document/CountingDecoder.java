@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
+import io.redtier.runtime.document.LimitEntry.Reservation;
 import io.redtier.runtime.document.LimitEntry.ResponseCost;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -69,6 +70,20 @@ final class CountingDecoder {
             rate.error("window", "does not apply to CalendarWindow and Concurrency; remove it");
         }
         return window;
+    }
+
+    static Reservation reservation(DocumentNode limit, Algorithm algorithm, Rate rate) {
+        if (!limit.has("reservation")) {
+            return null;
+        }
+        if (algorithm == Algorithm.SlidingWindowLog || algorithm == Algorithm.Concurrency || rate.queueSize() != null) {
+            limit.error(
+                    "reservation",
+                    "does not apply to SlidingWindowLog, Concurrency or a queue; remove it, or use TokenBucket");
+        } else if (limit.has("responseCost")) {
+            limit.error("reservation", "cannot be combined with responseCost; remove one of them");
+        }
+        return new Reservation((int) limit.object("reservation").integer("percent", 5L, 1, 25));
     }
 
     static ResponseCost responseCost(DocumentNode limit, Algorithm algorithm, Rate rate) {

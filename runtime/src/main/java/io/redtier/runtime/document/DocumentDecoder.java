@@ -191,7 +191,8 @@ final class DocumentDecoder {
                 List.of(),
                 calendar,
                 lease,
-                CountingDecoder.responseCost(node, algorithm, rate));
+                CountingDecoder.responseCost(node, algorithm, rate),
+                CountingDecoder.reservation(node, algorithm, rate));
         limit = PlanDecoder.addTo(limit, node);
         if (limit.usesToken() && limit.jwt() == null) {
             node.error("jwt", "is missing; a limit that uses a token needs jwt.issuers");

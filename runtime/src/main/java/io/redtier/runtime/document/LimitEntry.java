@@ -27,6 +27,7 @@ import java.util.TreeSet;
  * @param calendar       the periods of a CalendarWindow; null for other algorithms
  * @param lease          how long a permit of a Concurrency limit lasts without renewal; null for other algorithms
  * @param responseCost   where responses report their cost; null if they do not
+ * @param reservation    how instances reserve tokens for busy subjects; null if they do not
  */
 public record LimitEntry(
         String cluster,
@@ -45,7 +46,8 @@ public record LimitEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LimitPlans.SubjectOverride> overrides,
         @JsonInclude(JsonInclude.Include.NON_NULL) QuotaCalendar calendar,
         @JsonInclude(JsonInclude.Include.NON_NULL) Duration lease,
-        @JsonInclude(JsonInclude.Include.NON_NULL) ResponseCost responseCost) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) ResponseCost responseCost,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Reservation reservation) {
 
     public LimitEntry {
         key = List.copyOf(key);
@@ -82,6 +84,7 @@ public record LimitEntry(
                 List.of(),
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -104,7 +107,8 @@ public record LimitEntry(
                 overrides,
                 calendar,
                 lease,
-                responseCost);
+                responseCost,
+                reservation);
     }
 
     /** Returns the same limit with other plans and overrides. */
@@ -126,7 +130,31 @@ public record LimitEntry(
                 otherOverrides,
                 calendar,
                 lease,
-                responseCost);
+                responseCost,
+                reservation);
+    }
+
+    /** Returns the same limit with another reservation, or with none for null. */
+    public LimitEntry withReservation(Reservation other) {
+        return new LimitEntry(
+                cluster,
+                policy,
+                keyPrefix,
+                mode,
+                algorithm,
+                rate,
+                key,
+                when,
+                cost,
+                response,
+                onRedisFailure,
+                jwt,
+                plans,
+                overrides,
+                calendar,
+                lease,
+                responseCost,
+                other);
     }
 
     /** Returns the limit as it applies to one plan or subject: with that rate, and without plans and overrides. */
@@ -148,7 +176,8 @@ public record LimitEntry(
                 List.of(),
                 calendar,
                 lease,
-                responseCost);
+                responseCost,
+                reservation);
     }
 
     /** Returns what {@code rate.limit} refers to, such as "per 1m", "per month (UTC)" or "at a time". */
@@ -227,6 +256,14 @@ public record LimitEntry(
      * @param header the name of a response header or trailer
      */
     public record ResponseCost(String header) {}
+
+    /**
+     * Lets an instance reserve a batch of tokens for a busy subject, and decide in memory. Versions before 0.3.0 ignore
+     * the field and count each request, so it is none of the {@link Features}.
+     *
+     * @param percent the largest batch, in percent of what the subject has left; 1 to 25
+     */
+    public record Reservation(int percent) {}
 
     /** What is decided while Redis is unreachable. */
     public enum OnRedisFailure {

@@ -8,6 +8,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.identity.Verifiers.Shared;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -125,6 +126,8 @@ public final class Identities implements AutoCloseable {
         private final RequestAttributes request;
         private long lastVerifier;
         private Identity last;
+        /** Null until {@link #peek} is called. */
+        private List<TokenResult> peeked;
 
         private Lookup(PolicyDocument document, RequestAttributes request) {
             this.document = document;
@@ -141,6 +144,21 @@ public final class Identities implements AutoCloseable {
             return find(limit, false);
         }
 
+        /** Does the same as {@link #cached}, but leaves the metrics to {@link #countPeeked}. */
+        public Identity peek(String limit) {
+            if (peeked == null) {
+                peeked = new ArrayList<>(1);
+            }
+            return find(limit, false);
+        }
+
+        /** Counts the results of {@link #peek}, once it is certain that the request is not looked up again. */
+        public void countPeeked() {
+            if (peeked != null) {
+                peeked.forEach(Identities.this::count);
+            }
+        }
+
         private Identity find(String limit, boolean mayVerify) {
             Shared shared = verifiers(document).byLimit().get(limit);
             if (shared == null) {
@@ -149,7 +167,9 @@ public final class Identities implements AutoCloseable {
             if (last == null || lastVerifier != shared.id()) {
                 last = identity(shared, request, mayVerify);
                 lastVerifier = shared.id();
-                if (last != null) {
+                if (last != null && peeked != null) {
+                    peeked.add(last.result());
+                } else if (last != null) {
                     count(last.result());
                 }
             }

@@ -50,7 +50,7 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
                     return matching(active, request)
                             .thenCompose(
                                     calls -> GatewayTickets.redeemAsync(operations.calls(), active, request, calls))
-                            .thenCompose(calls -> decide(active, LimitDecider.pending(active, calls)));
+                            .thenCompose(calls -> check(active, calls));
                 },
                 this::release);
     }
@@ -60,9 +60,7 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
         return operations.run(
                 () -> {
                     ActivePolicy active = limiter.active();
-                    return decide(
-                            active,
-                            LimitDecider.pending(active, List.of(limiter.single(active, limit, subject, cost))));
+                    return check(active, List.of(limiter.single(active, limit, subject, cost)));
                 },
                 this::release);
     }
@@ -93,6 +91,16 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
         return calls != null
                 ? CompletableFuture.completedFuture(calls)
                 : CompletableFuture.supplyAsync(() -> limiter.matching(active, request), operations.callbacks());
+    }
+
+    private CompletableFuture<Decision> check(ActivePolicy active, List<LimitCall> calls) {
+        InMemoryDecisions memory = decider.memory();
+        long now = memory.now();
+        Decision known = memory.decide(calls, true, now);
+        return known != null
+                ? CompletableFuture.completedFuture(limiter.count(known))
+                : decide(active, LimitDecider.pending(active, calls))
+                        .thenApply(decision -> memory.observe(calls, decision, now));
     }
 
     /** Asks one place after the other, mostly one. */
@@ -137,6 +145,7 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
                         .handle((reply, failure) -> failure == null));
             }
             return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                    .thenRun(() -> decider.memory().refunded(decision.limits()))
                     .thenApply(done -> all.stream().allMatch(CompletableFuture::join));
         });
     }

@@ -60,6 +60,19 @@ final class GatewayTickets {
         return ids;
     }
 
+    /** Returns whether the rate limit service has to issue a ticket if it allows a request with these calls. */
+    static boolean isNeeded(ActivePolicy active, List<LimitCall> calls) {
+        GatewayEntry gateway = calls.isEmpty() ? null : active.document().gateway();
+        return gateway != null
+                && calls.stream()
+                        .anyMatch(call -> gateway.policy(call.policy().policy()).targetsWorkloads());
+    }
+
+    /** Returns whether a request has a ticket that only Redis can confirm. */
+    static boolean isClaimed(ActivePolicy active, RequestAttributes request, List<LimitCall> calls) {
+        return !claimed(active, request, calls).isEmpty();
+    }
+
     /** Returns the calls of a request without those that a gateway has counted. */
     static List<LimitCall> redeem(ActivePolicy active, RequestAttributes request, List<LimitCall> calls) {
         List<TicketCall> tickets = claimed(active, request, calls);

@@ -14,6 +14,7 @@ import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class LimitDecider {
     private final HeldPermits permits;
     private final LocalFallbackLimiter fallback;
     private final ResponseCosts costs;
+    private final InMemoryDecisions memory;
 
     /** The limits that are decided together: those on one Redis whose keys share a slot. */
     record Place(String cluster, int slot) {}
@@ -42,10 +44,12 @@ final class LimitDecider {
             PreparedLimits prepared,
             AsyncOperations operations,
             MeterRegistry meters,
-            Time time) {
+            Time time,
+            InMemoryDecisions memory) {
         this.policies = policies;
         this.prepared = prepared;
         this.operations = operations;
+        this.memory = memory;
         this.permits = new HeldPermits(policies, operations, time);
         this.fallback = new LocalFallbackLimiter(time::nanoTime, permits::count);
         this.costs = new ResponseCosts(policies, prepared, fallback, operations, meters);
@@ -61,6 +65,38 @@ final class LimitDecider {
 
     ResponseCosts costs() {
         return costs;
+    }
+
+    InMemoryDecisions memory() {
+        return memory;
+    }
+
+    /** Decides and counts a request, in memory if possible. */
+    Decision check(ActivePolicy active, List<LimitCall> calls) {
+        long now = memory.now();
+        Decision known = memory.decide(calls, true, now);
+        return known != null ? known : memory.observe(calls, decide(active, calls, Mode.COUNT), now);
+    }
+
+    /** Does the same for many requests, which share their round trips. */
+    List<Decision> checkAll(ActivePolicy active, List<List<LimitCall>> requests, Runnable meanwhile) {
+        long now = memory.now();
+        Decision[] decisions = new Decision[requests.size()];
+        List<PendingDecision> open = new ArrayList<>(requests.size());
+        for (int i = 0; i < decisions.length; i++) {
+            decisions[i] = memory.decide(requests.get(i), true, now);
+            if (decisions[i] == null) {
+                open.add(pending(active, requests.get(i)));
+            }
+        }
+        decideAll(active, open, meanwhile);
+        Iterator<PendingDecision> decided = open.iterator();
+        for (int i = 0; i < decisions.length; i++) {
+            if (decisions[i] == null) {
+                decisions[i] = memory.observe(requests.get(i), decided.next().decision(), now);
+            }
+        }
+        return List.of(decisions);
     }
 
     /** Decides a request with one limit, which is the usual case. */
@@ -97,7 +133,7 @@ final class LimitDecider {
     }
 
     /** Decides many requests in as many round trips as the request with the most places needs. */
-    void decideAll(ActivePolicy active, List<PendingDecision> all, Runnable meanwhile) {
+    private void decideAll(ActivePolicy active, List<PendingDecision> all, Runnable meanwhile) {
         try {
             for (List<PendingDecision> open = PendingDecision.open(all);
                     !open.isEmpty();
@@ -198,6 +234,7 @@ final class LimitDecider {
                 all = false;
             }
         }
+        memory.refunded(limits);
         return all;
     }
 

@@ -38,6 +38,7 @@ final class PreparedLimit {
     /** Null unless the limit rejects requests without a valid token. */
     private final PreparedLimit tokenRejection;
 
+    private final long batchUseNanos;
     private final byte[] argument;
     private final List<byte[]> countArguments;
 
@@ -64,6 +65,7 @@ final class PreparedLimit {
         this.paths = paths;
         this.periods = periods;
         this.further = further;
+        this.batchUseNanos = TokenBatch.useNanos(policy);
         this.argument = LimitArgument.of(policy, bounded(policy.cost()));
         this.countArguments = List.of(
                 LimitCall.Mode.COUNT.argument(), further == null ? argument : LimitArgument.with(argument, 0, further));
@@ -113,6 +115,11 @@ final class PreparedLimit {
     /** Returns this limit with a rate that has a counter, if there is such a rate. */
     PreparedLimit anyCounting() {
         return rates == null ? this : rates.anyCounting();
+    }
+
+    /** Returns for how long reserved tokens may be used, or 0 if the limit reserves none. */
+    long batchUseNanos() {
+        return batchUseNanos;
     }
 
     boolean isConcurrency() {

@@ -39,6 +39,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
      * @param time     for decisions without Redis, and for renewing permits
      * @param operations runs the calls that must not block
      * @param identities verifies the tokens of requests
+     * @param memory decides requests that need no round trip
      */
     public ScriptedRateLimiter(
             PolicyStore policies,
@@ -46,11 +47,12 @@ public final class ScriptedRateLimiter implements RateLimiter {
             RejectedKeys rejectedKeys,
             Time time,
             AsyncOperations operations,
-            Identities identities) {
+            Identities identities,
+            InMemoryDecisions memory) {
         this.policies = policies;
         this.prepared = new PreparedLimits(CalendarPeriods.clockOf(time));
         this.meters = new DecisionMeters(meters, rejectedKeys);
-        this.decider = new LimitDecider(policies, prepared, operations, meters, time);
+        this.decider = new LimitDecider(policies, prepared, operations, meters, time, memory);
         this.identities = identities;
         this.takesPermits = false;
         this.plan = null;
@@ -94,7 +96,28 @@ public final class ScriptedRateLimiter implements RateLimiter {
     public Decision check(RequestAttributes request) {
         ActivePolicy active = policies.current();
         List<LimitCall> calls = GatewayTickets.redeem(active, request, matching(active, request));
-        return meters.count(decider.decide(active, calls, Mode.COUNT));
+        return meters.count(decider.check(active, calls));
+    }
+
+    @Override
+    public Optional<Decision> checkInMemory(RequestAttributes request) {
+        InMemoryDecisions memory = decider.memory();
+        long now = memory.now();
+        if (!memory.isActive(now)) {
+            return Optional.empty();
+        }
+        ActivePolicy active = policies.current();
+        Identities.Lookup lookup = identities.of(active.document(), request);
+        List<LimitCall> calls = matching(active, request, limit -> lookup.peek(limit.name()));
+        if (calls == null || GatewayTickets.isClaimed(active, request, calls)) {
+            return Optional.empty();
+        }
+        Decision decision = memory.decide(calls, !GatewayTickets.isNeeded(active, calls), now);
+        if (decision == null) {
+            return Optional.empty();
+        }
+        lookup.countPeeked();
+        return Optional.of(meters.count(decision));
     }
 
     @Override
@@ -132,14 +155,11 @@ public final class ScriptedRateLimiter implements RateLimiter {
             matched.add(matching(active, request));
         }
         GatewayTickets.redeemAll(active, requests, matched);
-        List<PendingDecision> all = new ArrayList<>(requests.size());
-        for (List<LimitCall> calls : matched) {
-            all.add(LimitDecider.pending(active, calls));
-        }
-        decider.decideAll(active, all, errand);
+        List<Decision> decisions = decider.checkAll(active, matched, errand);
         // Where there was nothing to ask, or no Redis to ask.
         errand.run();
-        return all.stream().map(one -> meters.count(one.decision())).toList();
+        decisions.forEach(meters::count);
+        return decisions;
     }
 
     /** What is run the first time alone. */
@@ -167,7 +187,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
     @Override
     public Decision check(String limit, String subject, long cost) {
         ActivePolicy active = policies.current();
-        return meters.count(decider.decideOne(active, single(active, limit, subject, cost), Mode.COUNT));
+        return meters.count(decider.check(active, List.of(single(active, limit, subject, cost))));
     }
 
     @Override

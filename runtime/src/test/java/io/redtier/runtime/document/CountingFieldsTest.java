@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.testing.Documents;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,6 +27,11 @@ class CountingFieldsTest {
             'algorithm': 'Concurrency', 'rate': {'limit': 5}, 'lease': '1s' | is too short
             'algorithm': 'Concurrency', 'rate': {'limit': 5}, 'responseCost': {'header': 'X'} | responseCost: does not apply
             'algorithm': 'FixedWindow', 'rate': {'limit': 5} | rate.window: is missing
+            'algorithm': 'SlidingWindowLog', 'rate': {'limit': 5, 'window': '1m'}, 'reservation': {} | reservation: does not apply
+            'algorithm': 'Concurrency', 'rate': {'limit': 5}, 'reservation': {} | reservation: does not apply
+            'algorithm': 'LeakyBucket', 'rate': {'limit': 5, 'window': '1m', 'queueSize': 1}, 'reservation': {} | reservation: does not apply
+            FIXED, 'reservation': {}, 'responseCost': {'header': 'X'} | reservation: cannot be combined
+            FIXED, 'reservation': {'percent': 26} | reservation.percent
             FIXED, 'lease': '10s' | applies only to algorithm Concurrency
             FIXED, 'responseCost': {'header': 'Content-Length'} | use a dedicated header
             FIXED, 'plans': {'from': 'Claim', 'name': 'plan', 'rates': [{'name': 'a', 'limit': 1}]} | jwt: is missing
@@ -40,6 +46,16 @@ class CountingFieldsTest {
         assertThatThrownBy(() -> Documents.limits("{'l': {" + fields.replace("FIXED", FIXED) + "}}"))
                 .isInstanceOf(InvalidDocumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aLimitWithReservationStaysWhereOlderInstancesApplyIt() {
+        Map<String, LimitEntry> limits = Documents.limits("{'l': {" + FIXED + ", 'reservation': {}}}");
+        assertThat(limits.get("l").reservation().percent()).isEqualTo(5);
+        assertThat(PolicyDocuments.write(Documents.document(Documents.standalone("127.0.0.1:1"), limits)))
+                .asString(StandardCharsets.UTF_8)
+                .contains("reservation")
+                .doesNotContain(ExtendedLimits.SECTION);
     }
 
     @Test

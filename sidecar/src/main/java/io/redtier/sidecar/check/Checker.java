@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides about the requests that gateways ask about. Requests that no limit applies to are answered immediately. All
- * others are batched for worker threads, which wait for Redis. For one event loop.
+ * Decides about the requests that gateways ask about. Requests that no limit applies to, and those that the limiter
+ * decides in memory, are answered immediately. All others are batched for worker threads, which wait for Redis. For one event loop.
  */
 public final class Checker {
     private static final long LONGEST_STEP_MILLIS = 1_000;
@@ -86,6 +86,11 @@ public final class Checker {
         }
         if (!limiter.isLimited(attributes)) {
             return Future.succeededFuture(allowUncounted());
+        }
+        Decision known = limiter.checkInMemory(attributes).orElse(null);
+        if (known != null) {
+            statistics.count(known.allowed() ? Result.ALLOWED : Result.REJECTED);
+            return Future.succeededFuture(outcome(known, Verdict.NO_TICKET).verdict());
         }
         int units = CheckBudget.units(request);
         if (!budget.tryAcquire(units)) {

@@ -17,6 +17,7 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies the rate limits of the policy document and sets the rate-limit headers: forwards what is allowed, after a delay if a
  * limit spreads requests, and rejects the rest. Its methods are called on event loops; decisions are made on worker threads,
- * since they may wait for Redis. Requests without limit are handled at once unless their response may be in Redis.
+ * since they may wait for Redis. Requests without a limit, and those that the limiter decides in memory, stay on the event
+ * loop unless their response may be in Redis.
  */
 public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RateLimitHandler.class);
@@ -36,6 +38,8 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
      * rejected ones would reach it.
      */
     private static final long UNTHROTTLED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Decision UNLIMITED = new Decision(true, false, List.of());
 
     private final Vertx vertx;
     private final RateLimiter limiter;
@@ -56,7 +60,8 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             CorsHeaders corsHeaders,
             BatchedHandler next) {
         this.vertx = vertx;
-        this.requestBatcher = new RequestBatcher<>(vertx, workers, this::decide, this::apply);
+        this.requestBatcher = new RequestBatcher<>(
+                vertx, workers, this::decide, (pending, outcome) -> apply(pending.request(), outcome));
         this.limiter = limiter;
         this.admitted = admitted;
         this.clientAddress = clientAddress;
@@ -83,30 +88,41 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         }
         // Nothing of the body is read before it is clear who gets it.
         request.pause();
-        Object prepared = limiter.isLimited(attributes) ? null : next.prepareNow(request);
-        if (prepared == null) {
-            requestBatcher.send(new PendingRequest(request, attributes));
-        } else {
+        Decision decision = limiter.isLimited(attributes)
+                ? limiter.checkInMemory(attributes).orElse(null)
+                : UNLIMITED;
+        Object prepared = decision != null && decision.allowed() ? next.prepareNow(request) : null;
+        if (prepared != null && decision.limits().isEmpty()) {
             next.handle(request, prepared);
+        } else if (prepared != null || (decision != null && !decision.allowed())) {
+            apply(request, new Outcome(decision, prepared));
+        } else {
+            requestBatcher.send(new PendingRequest(request, attributes, decision));
         }
     }
 
-    private record PendingRequest(HttpServerRequest request, RequestAttributes attributes) {}
+    /** @param decision null if Redis has to decide */
+    private record PendingRequest(HttpServerRequest request, RequestAttributes attributes, Decision decision) {}
 
     /** @param prepared what the next handler has prepared, or null */
     private record Outcome(Decision decision, Object prepared) {}
 
     private List<Outcome> decide(List<PendingRequest> pending) {
-        List<RequestAttributes> attributes =
-                pending.stream().map(PendingRequest::attributes).toList();
+        List<RequestAttributes> attributes = pending.stream()
+                .filter(one -> one.decision() == null)
+                .map(PendingRequest::attributes)
+                .toList();
         Object[] prepared = new Object[pending.size()];
         boolean early = System.nanoTime() - lastThrottled >= UNTHROTTLED_NANOS;
-        List<Decision> decisions = limiter.checkAll(attributes, () -> {
+        List<Decision> checked = limiter.checkAll(attributes, () -> {
             if (early) {
                 prepare(pending, prepared, i -> true);
             }
         });
-        if (!decisions.stream().allMatch(RateLimitHandler::passes)) {
+        Iterator<Decision> nextChecked = checked.iterator();
+        List<Decision> decisions = new ArrayList<>(pending.size());
+        pending.forEach(one -> decisions.add(one.decision() == null ? nextChecked.next() : one.decision()));
+        if (!checked.stream().allMatch(RateLimitHandler::passes)) {
             lastThrottled = System.nanoTime();
         }
         if (!early) {
@@ -138,8 +154,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         return decision.allowed() && decision.delay().isZero();
     }
 
-    private void apply(PendingRequest pending, Outcome outcome) {
-        HttpServerRequest request = pending.request();
+    private void apply(HttpServerRequest request, Outcome outcome) {
         HttpServerResponse response = request.response();
         if (outcome != null) {
             admitted.add(request, outcome.decision());

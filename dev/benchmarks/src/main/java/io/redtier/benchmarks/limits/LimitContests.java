@@ -76,6 +76,9 @@ public final class LimitContests {
                 manyKeys(threads);
             }
         }
+        if ("reservation-hot-key".contains(part)) {
+            ReservationContest.run(redis, effort, report);
+        }
         for (int threads : new int[] {64, 400}) {
             if (("hot-key-" + threads).contains(part)) {
                 hotKey(threads);

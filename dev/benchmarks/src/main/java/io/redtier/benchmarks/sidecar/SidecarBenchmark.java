@@ -52,15 +52,20 @@ public final class SidecarBenchmark implements Callable<Integer> {
     private static final String SIDECAR = "sidecar";
     private static final String NGINX = "nginx";
 
-    @Option(names = "--quick", description = "Short rounds: about seven minutes in all.")
+    @Option(names = "--quick", description = "Short rounds: about nine minutes in all.")
     private boolean quick;
 
     /** The parts that can run alone. */
     private enum Part {
+        LIMITS,
         TOKENS
     }
 
-    @Option(names = "--only", paramLabel = "tokens", description = "Only the limit by claim, and memory with tokens.")
+    @Option(
+            names = "--only",
+            paramLabel = "limits|tokens",
+            description =
+                    "limits: only limits with and without reservation. tokens: only the limit by claim, and memory with tokens.")
     private Part only;
 
     @Option(
@@ -108,12 +113,23 @@ public final class SidecarBenchmark implements Callable<Integer> {
                 Servers servers = new Servers(folder, jar)) {
             Server app = servers.origin();
             report.sayMachine(redis);
-            if (only == null) {
-                compare(report, effort, servers, app, redis);
+            Server other = nginx == null || only == Part.TOKENS ? null : servers.nginx(nginx, app);
+            if (nginx == null) {
+                report.say("no nginx: it is left out");
             }
-            TokenContests tokens = new TokenContests(report, servers, app, redis);
-            tokens.throughput(quick);
-            tokens.memory(distinctTokens != null ? distinctTokens : quick ? 100_000 : 1_000_000);
+            if (only == null) {
+                compare(report, effort, servers, app, redis, other);
+            }
+            if (only != Part.TOKENS) {
+                new LimitModeContests(
+                                report, redis, new Effort(Duration.ofMillis(500), effort.rounds(), effort.slice()))
+                        .run(servers, app, other, Duration.ofSeconds(quick ? 18 : 40));
+            }
+            if (only != Part.LIMITS) {
+                TokenContests tokens = new TokenContests(report, servers, app, redis);
+                tokens.throughput(quick);
+                tokens.memory(distinctTokens != null ? distinctTokens : quick ? 100_000 : 1_000_000);
+            }
         } finally {
             delete(folder);
         }
@@ -127,15 +143,11 @@ public final class SidecarBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private void compare(Report report, Effort effort, Servers servers, Server app, RedisProcess redis)
+    private void compare(Report report, Effort effort, Servers servers, Server app, RedisProcess redis, Server other)
             throws Exception {
         Server bare = servers.sidecar("bare", app, null);
         Server sidecar = servers.sidecar("sidecar", app, document(redis));
         Server unlimited = servers.sidecar("unlimited", app, document(redis, Map.of()));
-        Server other = nginx == null ? null : servers.nginx(nginx, app);
-        if (other == null) {
-            report.say("no nginx: it is left out");
-        }
         // Programs on a JVM are compiled while they run; a contest warms up until that is done in this process
         // alone.
         warmUp(bare, "/limited/", effort);

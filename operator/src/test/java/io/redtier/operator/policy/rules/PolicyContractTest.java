@@ -103,7 +103,7 @@ class PolicyContractTest {
     private static final PolicyDefinition LIMITS =
             PolicyDefinition.of("ratelimitpolicies", RateLimitPolicy.class, """
             limits:
-              limit: {algorithm: FixedWindow, rate: {limit: 1, window: 1m}, key: [{from: ClientIp}]}
+              limit: {algorithm: FixedWindow, rate: {limit: 1, window: 1m}, key: [{from: ClientIp}], reservation: {}}
             """, """
             limits:
               a-window:
@@ -112,6 +112,7 @@ class PolicyContractTest {
                 key: [{from: ClientIp}]
                 cost: 1
                 response: {status: 429}
+                reservation: {percent: 5}
               bucket: {algorithm: TokenBucket, rate: {limit: 1, window: 1s, burst: 1}, key: [{from: ClientIp}]}
               queue: {algorithm: LeakyBucket, rate: {limit: 1, window: 1s, queueSize: 1}, key: [{from: ClientIp}]}
               permits: {algorithm: Concurrency, rate: {limit: 1}, lease: 3s, key: [{from: ClientIp}]}

@@ -111,5 +111,9 @@ public interface DeclaredLimits {
         /** The response header in which endpoints report the cost of a request. */
         @WithName("response-cost.header")
         Optional<String> responseCostHeader();
+
+        /** Enables reserved tokens for busy subjects: the largest batch, in percent of what a subject has left. */
+        @WithName("reservation.percent")
+        Optional<String> reservationPercent();
     }
 }
