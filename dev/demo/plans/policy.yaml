@@ -44,6 +44,12 @@ spec:
       lease: 10s
       key: [{from: Claim, name: sub}]
       when: {paths: [/export]}
+    feed:
+      algorithm: FixedWindow
+      rate: {limit: 600, window: 1h}
+      key: [{from: Claim, name: sub}]
+      when: {paths: [/feed]}
+      reservation: {percent: 10}
     monthly:
       algorithm: CalendarWindow
       calendar: {period: Month, timeZone: Europe/Berlin}
