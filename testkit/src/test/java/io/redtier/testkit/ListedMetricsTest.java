@@ -36,9 +36,10 @@ class ListedMetricsTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** Others see to them: it takes replicas, a lost worker, a token issuer or a forged document, and one is the sidecar's. */
+    /** Others see to them: it takes replicas, a lost worker, a flood, a token issuer or a forged document, and one is the sidecar's. */
     private static final Set<String> RARE = Set.of(
             "redtier_document_errors_total",
+            "redtier_limit_in_memory_total",
             "redtier_limit_tokens_cached",
             "redtier_limit_tokens_total",
             "redtier_queue_lost_total",

@@ -7,6 +7,9 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.policy.PolicyStore;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Decides requests without a round trip where earlier replies of Redis allow that: with {@link KnownRejections} and
@@ -17,8 +20,8 @@ public final class InMemoryDecisions implements AutoCloseable {
     private final Time time;
     private final KnownRejections rejections;
     private final Reservations reservations;
-    private final Counter allowed;
-    private final Counter rejected;
+    private final Function<String, Counter> register;
+    private final Map<String, Counter> counters = new ConcurrentHashMap<>();
 
     /** @param enabled false leaves every decision to Redis */
     public InMemoryDecisions(
@@ -27,8 +30,7 @@ public final class InMemoryDecisions implements AutoCloseable {
         this.time = time;
         this.rejections = new KnownRejections(time.nanoTime());
         this.reservations = new Reservations(policies, operations, time);
-        this.allowed = meters.counter("redtier.limit.in.memory", "result", "allowed");
-        this.rejected = meters.counter("redtier.limit.in.memory", "result", "rejected");
+        this.register = result -> meters.counter("redtier.limit.in.memory", "result", result);
     }
 
     long now() {
@@ -56,7 +58,8 @@ public final class InMemoryDecisions implements AutoCloseable {
         if (decision == null || (decision.allowed() && !mayAllow)) {
             return null;
         }
-        (decision.allowed() ? allowed : rejected).increment();
+        counters.computeIfAbsent(decision.allowed() ? "allowed" : "rejected", register)
+                .increment();
         return decision;
     }
 
