@@ -59,6 +59,7 @@ final class S3Server implements AutoCloseable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
+                        "-XX:MetaspaceSize=128m",
                         "-jar",
                         "target/test-servers/s3proxy.jar",
                         "--properties",

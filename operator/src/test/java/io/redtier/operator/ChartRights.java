@@ -30,6 +30,8 @@ public final class ChartRights {
     /** The name under which the API server knows the operator. */
     public static final String USER = "system:serviceaccount:" + NAMESPACE + ":" + SERVICE_ACCOUNT;
 
+    private static final List<Right> GRANTED = granted();
+
     private record Right(String verb, String group, String resource) {
         @Override
         public String toString() {
@@ -65,17 +67,16 @@ public final class ChartRights {
 
     /** The same for an operator with a service account of its own. */
     public static void assertSufficient(EmbeddedCluster cluster, String serviceAccount) {
-        List<Right> granted = granted();
         List<Right> used = used(cluster, serviceAccount);
 
         assertThat(used).as("requests of the operator").isNotEmpty();
-        assertThat(used).as("what the operator does, by " + CHART).isSubsetOf(granted);
+        assertThat(used).as("what the operator does, by " + CHART).isSubsetOf(GRANTED);
     }
 
     /** {@return what the chart grants and the operator has not used so far; in words} */
     public static String unused(EmbeddedCluster cluster) {
         List<Right> used = used(cluster, SERVICE_ACCOUNT);
-        return granted().stream()
+        return GRANTED.stream()
                 .filter(right -> !used.contains(right))
                 .map(Objects::toString)
                 .collect(Collectors.joining(", "));
@@ -110,7 +111,7 @@ public final class ChartRights {
                 }
             }
         }
-        return rights;
+        return List.copyOf(rights);
     }
 
     /** Those that have no template expressions among them, which are all. */

@@ -42,7 +42,7 @@ public class EmbeddedClusterResource implements QuarkusTestResourceLifecycleMana
         ChartRights.createRole(cluster);
         Config config = Config.fromKubeconfig(new File(cluster.kubeconfig().toString()));
         Map<String, String> properties = new HashMap<>();
-        // Without TLS, too. The operators that tests start as processes use TLS.
+        // Without TLS, too. JsonLogIT starts an operator that uses TLS.
         put(properties, "api-server-url", cluster.client().getConfiguration().getMasterUrl());
         put(properties, "ca-cert-data", config.getCaCertData());
         put(properties, "client-cert-data", config.getClientCertData());

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,6 +67,8 @@ class ClusterFailoverIT {
                         assertThat(cache.get("product-" + caller, key -> "value")
                                         .value())
                                 .isEqualTo("value");
+                        // Leaves processor time to the nodes, which have to hold an election.
+                        LockSupport.parkNanos(5_000_000);
                     }
                     return caller;
                 });

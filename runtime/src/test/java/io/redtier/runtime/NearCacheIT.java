@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -139,6 +140,8 @@ class NearCacheIT {
                 reading.add(readers.submit(() -> {
                     while (!done.get()) {
                         versions.get("42", key -> origin.get());
+                        // Several reads per version, but no spinning that starves the writer.
+                        LockSupport.parkNanos(50_000);
                     }
                 }));
             }

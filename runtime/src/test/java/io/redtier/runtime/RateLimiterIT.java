@@ -20,7 +20,9 @@ import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -28,8 +30,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
 @Timeout(120)
@@ -72,28 +72,42 @@ class RateLimiterIT {
                 .build();
     }
 
-    @ParameterizedTest
-    @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
-    void sixtyFourThreadsInEachOfFourProcessesGetExactlyTheLimit(Algorithm algorithm) throws Exception {
-        // Over a day nothing is refilled while the test runs: 1000 per day is one in 86 s, and 1 more is the slack.
-        PolicyDocument document =
-                document(standalone(server.address()), Map.of("l", limit("l", algorithm, new Rate(1000, DAY, null))));
+    /** One test for all algorithms, because starting the processes costs more than the requests do. */
+    @Test
+    void sixtyFourThreadsInEachOfFourProcessesGetExactlyTheLimit() throws Exception {
+        Map<String, LimitEntry> limits = new LinkedHashMap<>();
+        for (Algorithm algorithm : Algorithm.values()) {
+            if (algorithm.name().matches(Documents.RATE_ALGORITHMS)) {
+                String name = algorithm.name().toLowerCase(Locale.ROOT);
+                // Nothing is refilled while the test runs: 1000 per day is one in 86 s, and 1 more is the slack.
+                limits.put(name, limit(name, algorithm, new Rate(1000, DAY, null)));
+            }
+        }
+        assertThat(limits).hasSize(5);
+        PolicyDocument document = document(standalone(server.address()), limits);
         byte[] json = PolicyDocuments.write(document);
-        try (Peer second = Peer.start(json, "limit", "l", 10);
-                Peer third = Peer.start(json, "limit", "l", 10);
-                Peer fourth = Peer.start(json, "limit", "l", 10);
+        try (Peer second = Peer.start(json, "limit", 10);
+                Peer third = Peer.start(json, "limit", 10);
+                Peer fourth = Peer.start(json, "limit", 10);
                 Redtier redtier = Instances.patient()
                         .document(document)
                         .maxConnections(80)
                         .build()) {
+            List<Peer> peers = List.of(second, third, fourth);
             Instances.awaitConnected(redtier);
-            long sum = Peer.allowed(redtier, "l", 64, 10);
-            for (Peer peer : List.of(second, third, fourth)) {
-                sum += Long.parseLong(peer.line());
+            peers.forEach(peer -> assertThat(peer.line()).isEqualTo("ready"));
+            for (String name : limits.keySet()) {
+                peers.forEach(peer -> peer.send(name));
+                long sum = Peer.allowed(redtier, name, 64, 10);
+                for (Peer peer : peers) {
+                    sum += Long.parseLong(peer.line());
+                }
+                long refill = name.endsWith("bucket") ? 1 : 0;
+                assertThat(sum).as(name).isBetween(1000L, 1000L + refill);
+                assertThat(redtier.limiter().check(name, "alice", 500).allowed())
+                        .as(name)
+                        .isFalse();
             }
-            long refill = algorithm == Algorithm.TokenBucket || algorithm == Algorithm.LeakyBucket ? 1 : 0;
-            assertThat(sum).isBetween(1000L, 1000L + refill);
-            assertThat(redtier.limiter().check("l", "alice", 500).allowed()).isFalse();
         }
     }
 

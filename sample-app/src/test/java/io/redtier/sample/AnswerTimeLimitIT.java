@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Here a request waits for a connection to PostgreSQL much longer than it may take as a whole. */
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
             @ResourceArg(name = "shop.answer-time-limit", value = "2s"),
             @ResourceArg(name = "quarkus.datasource.jdbc.acquisition-timeout", value = "60s")
         })
-@Tag(OutageSuite.TAG)
 class AnswerTimeLimitIT {
     /** Half of the time that one of them would take: a busy machine is no fault. */
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -20,14 +20,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What helm/sample-app makes, as an API server takes it, with the Gateway API project's own definition of routes. Nothing runs:
  * there is neither an autoscaler nor a gateway here.
  */
-@Tag(OutageSuite.TAG)
 class ChartIT {
     private static final Path HELM =
             Path.of(Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier"), "tools/helm");

@@ -26,12 +26,10 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @WithTestResource(value = ShopBackends.class, initArgs = @ResourceArg(name = ShopBackends.IMPATIENT, value = "true"))
-@Tag(OutageSuite.TAG)
 class DatabaseIT {
     /** With the app's own they are as many as the proxy takes. */
     private static final int CLIENTS = 90;

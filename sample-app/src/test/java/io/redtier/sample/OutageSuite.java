@@ -2,7 +2,6 @@ package io.redtier.sample;
 
 import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
-import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
@@ -10,9 +9,11 @@ import org.junit.platform.suite.api.Suite;
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.sample")
-@IncludeClassNamePatterns(".*IT")
-@IncludeTags(OutageSuite.TAG)
-public class OutageSuite {
-    /** On each of its classes. */
-    public static final String TAG = "outage";
+@IncludeClassNamePatterns(OutageSuite.CLASSES)
+class OutageSuite {
+    /**
+     * By name and not by tag: reading a tag loads the class, and Quarkus builds the shop for each set-up that it finds in a loaded
+     * class.
+     */
+    static final String CLASSES = ".*\\.(AnswerTimeLimit|Chart|Database|Outages|RedisDown|WithoutPolicy)IT";
 }

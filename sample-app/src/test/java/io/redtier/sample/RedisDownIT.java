@@ -17,12 +17,10 @@ import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @WithTestResource(value = ShopBackends.class, initArgs = @ResourceArg(name = ShopBackends.IMPATIENT, value = "true"))
-@Tag(OutageSuite.TAG)
 class RedisDownIT {
     RedisServer redis;
     PolicyFiles files;

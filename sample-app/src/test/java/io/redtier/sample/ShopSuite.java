@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import org.junit.platform.suite.api.ExcludeClassNamePatterns;
 import org.junit.platform.suite.api.ExcludeEngines;
-import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
@@ -14,5 +14,5 @@ import org.junit.platform.suite.api.Suite;
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.sample")
 @IncludeClassNamePatterns(".*IT")
-@ExcludeTags(OutageSuite.TAG)
+@ExcludeClassNamePatterns(OutageSuite.CLASSES)
 class ShopSuite {}

@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
             @ResourceArg(name = "published", value = "false"),
             @ResourceArg(name = "shop.admin-password", value = WithoutPolicyIT.PASSWORD)
         })
-@Tag(OutageSuite.TAG)
 class WithoutPolicyIT {
     static final String PASSWORD = "f\u00fcr den Laden";
 

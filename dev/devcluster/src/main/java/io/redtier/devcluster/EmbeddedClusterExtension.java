@@ -30,9 +30,9 @@ public final class EmbeddedClusterExtension
         this(EmbeddedCluster.builder());
     }
 
-    /** A cluster with these settings. */
+    /** A cluster with these settings and {@link EmbeddedClusterBuilder#plainClient()}. */
     public EmbeddedClusterExtension(EmbeddedClusterBuilder settings) {
-        this.settings = settings;
+        this.settings = settings.plainClient();
     }
 
     /** The running cluster; null before the first and after the last test. */

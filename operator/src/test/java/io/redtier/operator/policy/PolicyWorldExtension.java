@@ -10,7 +10,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests the one {@link PolicyWorld} of the run; each test uses a namespace of its own in it. */
+/** Gives each test class a {@link PolicyWorld}, in which each test uses a namespace of its own. A shared one would go on verifying the
+ * policies of all earlier classes every second.
+ */
 public final class PolicyWorldExtension implements ParameterResolver {
 
     private record Lifetime(PolicyWorld world, Path directory) implements AutoCloseable {
@@ -42,8 +44,7 @@ public final class PolicyWorldExtension implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot()
-                .getStore(ExtensionContext.Namespace.create(PolicyWorldExtension.class))
+        return context.getStore(ExtensionContext.Namespace.create(PolicyWorldExtension.class))
                 .computeIfAbsent("world", any -> Lifetime.begin(), Lifetime.class)
                 .world();
     }

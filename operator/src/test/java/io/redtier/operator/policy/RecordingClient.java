@@ -60,6 +60,8 @@ final class RecordingClient implements AutoCloseable {
 
     private static Config operatorConfig(EmbeddedCluster cluster) throws IOException {
         Config config = Config.fromKubeconfig(Files.readString(cluster.kubeconfig()));
+        // Without TLS, which is slow in a test JVM.
+        config.setMasterUrl(cluster.client().getConfiguration().getMasterUrl());
         config.setOauthToken(ChartRights.token(cluster));
         return config;
     }

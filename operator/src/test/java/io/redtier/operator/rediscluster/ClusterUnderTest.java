@@ -203,11 +203,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     public String role(String pod) {
-        return client.pods()
-                .inNamespace(namespace)
-                .withName(pod)
-                .get()
-                .getMetadata()
+        return pods.get(pod).getMetadata()
                 .getLabels()
                 .get(Labels.ROLE);
     }

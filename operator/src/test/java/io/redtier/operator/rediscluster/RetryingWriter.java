@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -23,6 +24,9 @@ import redis.clients.jedis.exceptions.JedisException;
 final class RetryingWriter implements AutoCloseable {
 
     private static final Duration PATIENCE_OF_A_CALLER = Duration.ofSeconds(30);
+
+    /** Between two attempts. Without it, this thread and Redis use a whole processor. */
+    private static final Duration PACE = Duration.ofMillis(1);
 
     /** So many that a loss shows, so few that they fit in memory however long it takes. */
     private static final int KEYS = 20_000;
@@ -67,6 +71,7 @@ final class RetryingWriter implements AutoCloseable {
                         done = true;
                     }
                 }
+                LockSupport.parkNanos(PACE.toNanos());
             }
         }
         if (jedis != null) {

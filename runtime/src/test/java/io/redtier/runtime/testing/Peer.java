@@ -8,6 +8,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,9 @@ public final class Peer implements AutoCloseable {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-BytecodeVerificationRemote",
                     "-cp",
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                     Peer.class.getName(),
@@ -72,6 +76,16 @@ public final class Peer implements AutoCloseable {
         }
     }
 
+    /** Writes a line to the task's input. */
+    public void send(String line) {
+        try {
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** As {@code kill -9}. */
     public void kill() {
         process.destroyForcibly().onExit().join();
@@ -96,7 +110,7 @@ public final class Peer implements AutoCloseable {
                 case "contend" -> LockContender.run(redtier, arguments[2], Integer.parseInt(arguments[3]));
                 case "flush" -> FlushWorker.run(redtier, Integer.parseInt(arguments[2]));
                 case "work" -> QueueWorker.run(redtier, Integer.parseInt(arguments[2]));
-                case "limit" -> System.out.println(allowed(redtier, arguments[2], 64, Integer.parseInt(arguments[3])));
+                case "limit" -> limit(redtier, Integer.parseInt(arguments[2]));
                 default -> throw new IllegalArgumentException(arguments[1]);
             }
         }
@@ -155,6 +169,15 @@ public final class Peer implements AutoCloseable {
         }
         executor.shutdownNow();
         System.out.println(right);
+    }
+
+    /** For each limit that is named in a line of the input, prints how many calls of 64 threads were allowed. */
+    private static void limit(Redtier redtier, int calls) throws Exception {
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        System.out.println("ready");
+        for (String limit = input.readLine(); limit != null; limit = input.readLine()) {
+            System.out.println(allowed(redtier, limit, 64, calls));
+        }
     }
 
     /** How many of {@code threads * calls} were allowed. */

@@ -12,7 +12,6 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.sample.ConcurrentCalls;
-import io.redtier.sample.OutageSuite;
 import io.redtier.sample.PoolingProxy;
 import io.redtier.sample.RedisServer;
 import io.redtier.sample.ShopBackends;
@@ -37,7 +36,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** README.md tells of each endpoint whether it goes on without Redis, and without PostgreSQL; and so it is. */
@@ -45,7 +43,6 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(
         value = ShopBackends.class,
         initArgs = @io.quarkus.test.common.ResourceArg(name = ShopBackends.IMPATIENT, value = "true"))
-@Tag(OutageSuite.TAG)
 class OutagesIT {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[A-Z]+ /.*`) \\| (.+?) \\| (.+?) \\|$");
     private static final String GOES_ON = "goes on";

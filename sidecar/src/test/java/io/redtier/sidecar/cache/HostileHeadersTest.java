@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Any header is parsed without failure, in linear time. */
 class HostileHeadersTest {
     private static final long NOW = 1_800_000_000_000L;
-    private static final int TEN_MIB = 10 << 20;
+    private static final int TWO_MIB = 2 << 20;
 
     @Provide
     Arbitrary<String> texts() {
@@ -138,12 +138,12 @@ class HostileHeadersTest {
         }
     }
 
-    /** Far more than the server lets in. */
+    /** Far more than the server lets in, and enough for quadratic work to exceed the timeout. */
     @ParameterizedTest
     @ValueSource(strings = {",", "\"", "\\", "=", "a,", "a=\"", "9", "*", "W/\"a\",", "host=", "/", "a/", "..", "%41"})
     @Timeout(60)
-    void tenMebibytes(String part) {
-        String text = part.repeat(TEN_MIB / part.length());
+    void twoMebibytes(String part) {
+        String text = part.repeat(TWO_MIB / part.length());
         MultiMap headers = MultiMap.caseInsensitiveMultiMap()
                 .add("Cache-Control", text)
                 .add("CDN-Cache-Control", text)

@@ -74,6 +74,10 @@ final class OperatorProcess implements AutoCloseable {
                         "-Xmx192m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:ReservedCodeCacheSize=128m",
+                        "-XX:MetaspaceSize=128m",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-jar",
                         JAR.toString()))
                 .redirectErrorStream(true);
@@ -113,13 +117,13 @@ final class OperatorProcess implements AutoCloseable {
 
     /**
      * The identity is that of the chart's service account; the API server has time, for it shares the processors with
-     * the rest.
+     * the rest. It connects as the cluster's own client does, which saves the CPU time of TLS; JsonLogIT covers TLS.
      */
     private Map<String, String> settings() {
         Config config = Config.fromKubeconfig(kubernetes.kubeconfig().toFile());
         return Map.of(
                 "QUARKUS_KUBERNETES_CLIENT_API_SERVER_URL",
-                config.getMasterUrl(),
+                kubernetes.client().getConfiguration().getMasterUrl(),
                 "QUARKUS_KUBERNETES_CLIENT_CA_CERT_DATA",
                 config.getCaCertData(),
                 "QUARKUS_KUBERNETES_CLIENT_TOKEN",

@@ -4,7 +4,6 @@ import io.redtier.operator.rediscluster.sharding.ModelServer.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** What Redis does by itself while time passes: gossip, epochs, replication and elections. */
 final class ModelTime {
@@ -97,8 +96,14 @@ final class ModelTime {
 
     private boolean tellNews() {
         boolean news = false;
-        for (ModelServer speaker : running()) {
-            for (ModelServer listener : running()) {
+        List<ModelServer> running = running();
+        for (ModelServer speaker : running) {
+            // What a speaker learns from its listeners does not change whom it reaches.
+            List<String> reached = speaker.table.keySet().stream()
+                    .filter(id -> model.reaches(speaker, id))
+                    .sorted()
+                    .toList();
+            for (ModelServer listener : running) {
                 if (speaker == listener
                         || !model.reaches(speaker, listener.id)
                         || !listener.table.containsKey(speaker.id)) {
@@ -106,9 +111,9 @@ final class ModelTime {
                 }
                 news |= learns(listener, speaker.id, speaker.row());
                 news |= learns(speaker, listener.id, listener.row());
-                for (Map.Entry<String, Row> told : new TreeMap<>(speaker.table).entrySet()) {
-                    if (!told.getKey().equals(listener.id) && model.reaches(speaker, told.getKey())) {
-                        news |= learns(listener, told.getKey(), asTold(listener, told));
+                for (String id : reached) {
+                    if (!id.equals(listener.id)) {
+                        news |= learns(listener, id, asTold(listener.table.get(id), speaker.table.get(id)));
                     }
                 }
             }
@@ -117,9 +122,7 @@ final class ModelTime {
     }
 
     /** From others a node takes no address of one that it has none of. */
-    private static Row asTold(ModelServer listener, Map.Entry<String, Row> told) {
-        Row known = listener.table.get(told.getKey());
-        Row row = told.getValue();
+    private static Row asTold(Row known, Row row) {
         return known != null && known.ip().isEmpty() ? new Row("", row.epoch(), row.slots(), row.primaryId()) : row;
     }
 

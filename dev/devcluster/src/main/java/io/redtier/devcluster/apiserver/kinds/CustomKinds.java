@@ -11,14 +11,23 @@ import io.redtier.devcluster.schema.RuleBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.StreamSupport;
 
 /** Reads CustomResourceDefinitions. */
 public final class CustomKinds {
 
     private static final KubernetesSerialization TYPES = new KubernetesSerialization();
+
+    /**
+     * Results by the definition's spec. Compiling the rules takes a second, and a test JVM gives the same definitions to many clusters.
+     */
+    private static final Map<JsonNode, Map<String, CrdSchema>> SCHEMAS = new ConcurrentHashMap<>();
+
+    private static final Set<JsonNode> WITHIN_BUDGET = ConcurrentHashMap.newKeySet();
 
     private CustomKinds() {}
 
@@ -31,7 +40,7 @@ public final class CustomKinds {
         JsonNode spec = crd.path("spec");
         JsonNode names = spec.path("names");
         String kind = names.path("kind").asText();
-        CustomResourceDefinition typed = typed(crd);
+        Map<String, CrdSchema> schemas = SCHEMAS.computeIfAbsent(spec.deepCopy(), any -> new ConcurrentHashMap<>());
         String storage = StreamSupport.stream(spec.path("versions").spliterator(), false)
                 .filter(version -> version.path("storage").asBoolean())
                 .map(version -> version.path("name").asText())
@@ -58,7 +67,8 @@ public final class CustomKinds {
                     subresources,
                     storage,
                     Kind.STORED_VERBS);
-            kinds.add(new CustomKind(crd.at("/metadata/name").asText(), served, version, CrdSchema.of(typed, name)));
+            CrdSchema schema = schemas.computeIfAbsent(name, any -> CrdSchema.of(typed(crd), name));
+            kinds.add(new CustomKind(crd.at("/metadata/name").asText(), served, version, schema));
         }
         return kinds;
     }
@@ -70,7 +80,12 @@ public final class CustomKinds {
      * @throws IllegalArgumentException if a rule does not fit the types of its schema
      */
     public static void checkBudget(ObjectNode crd, ObjectNode old) throws InvalidObjectException {
-        RuleBudget.check(typed(crd), old == null ? null : typed(old));
+        if (old != null) {
+            RuleBudget.check(typed(crd), typed(old));
+        } else if (!WITHIN_BUDGET.contains(crd.path("spec"))) {
+            RuleBudget.check(typed(crd), null);
+            WITHIN_BUDGET.add(crd.path("spec").deepCopy());
+        }
     }
 
     private static CustomResourceDefinition typed(ObjectNode crd) {
