@@ -6,9 +6,9 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The tests of {@code ./redtier test} that start servers run as four suites, two at a time: the classes of one share what the
- * first of them starts. Each class belongs to exactly one by its package and its tags. This one has those on the one arena of the
- * chaos tests.
+ * The integration tests of {@code ./redtier test} run as five suites of similar length, all at the same time. The classes of a suite
+ * share what the first of them starts. Each class belongs to exactly one suite, by its package, its tags and its name. This suite
+ * has the chaos tests, which share one arena.
  */
 @Suite
 @ExcludeEngines("archunit")

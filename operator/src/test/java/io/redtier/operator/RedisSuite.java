@@ -13,5 +13,5 @@ import org.junit.platform.suite.api.Suite;
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
 @IncludeClassNamePatterns(".*IT")
-@ExcludeTags(OperatorAToPSuite.TAG)
+@ExcludeTags(OperatorAToMSuite.TAG)
 class RedisSuite {}

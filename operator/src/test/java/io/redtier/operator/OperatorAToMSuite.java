@@ -7,14 +7,14 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The first half, by name, of the tests of an operator in the same process, on one embedded Kubernetes. See {@link ChaosSuite}.
+ * The first third, by name, of the tests of an operator in the same process, on one embedded Kubernetes. See {@link ChaosSuite}.
  */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
-@IncludeClassNamePatterns(".*\\.[A-P][^.]*IT")
-@IncludeTags(OperatorAToPSuite.TAG)
-class OperatorAToPSuite {
+@IncludeClassNamePatterns(".*\\.[A-M][^.]*IT")
+@IncludeTags(OperatorAToMSuite.TAG)
+class OperatorAToMSuite {
 
     /** Which {@code @QuarkusTest} brings with it. */
     static final String TAG = "io.quarkus.test.junit.QuarkusTest";

@@ -6,10 +6,10 @@ import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** The other half of {@link OperatorAToPSuite}. */
+/** The last third of the tests described in {@link OperatorAToMSuite}. */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
-@IncludeClassNamePatterns(".*\\.[Q-Z][^.]*IT")
-@IncludeTags(OperatorAToPSuite.TAG)
-class OperatorQToZSuite {}
+@IncludeClassNamePatterns(".*\\.[T-Z][^.]*IT")
+@IncludeTags(OperatorAToMSuite.TAG)
+class OperatorTToZSuite {}
