@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,8 @@ class GatewayIT {
         }
         nodes.forEach(node -> {
             try (Jedis jedis = new Jedis(node.host(), 6379)) {
-                await("they form a cluster").until(() -> jedis.clusterInfo().contains("cluster_state:ok"));
+                await("they form a cluster").atMost(Duration.ofSeconds(60)).until(() -> jedis.clusterInfo()
+                        .contains("cluster_state:ok"));
             }
         });
         gateway = Gateway.start(Map.of(

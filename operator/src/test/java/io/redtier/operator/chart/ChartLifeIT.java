@@ -41,7 +41,8 @@ class ChartLifeIT {
     @BeforeAll
     static void start() {
         assumeTrue(Shell.tools().isPresent(), "no kubectl and helm; ./redtier test brings them");
-        cluster = EmbeddedCluster.builder().plainClient()
+        cluster = EmbeddedCluster.builder()
+                .plainClient()
                 .images(Path.of("../dev/demo/images.json"))
                 .volumeRefresh(Duration.ofSeconds(1))
                 .start();

@@ -35,7 +35,11 @@ class LeaderElectionMockTest {
 
     @BeforeAll
     static void start() {
-        kubernetes = EmbeddedCluster.builder().plainClient().nodes(false).controllers(false).start();
+        kubernetes = EmbeddedCluster.builder()
+                .plainClient()
+                .nodes(false)
+                .controllers(false)
+                .start();
     }
 
     @AfterAll

@@ -203,9 +203,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     public String role(String pod) {
-        return pods.get(pod).getMetadata()
-                .getLabels()
-                .get(Labels.ROLE);
+        return pods.get(pod).getMetadata().getLabels().get(Labels.ROLE);
     }
 
     /** kill -9 of the pod's Redis. */

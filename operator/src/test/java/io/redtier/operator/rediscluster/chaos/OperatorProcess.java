@@ -76,8 +76,6 @@ final class OperatorProcess implements AutoCloseable {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:ReservedCodeCacheSize=128m",
                         "-XX:MetaspaceSize=128m",
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:-BytecodeVerificationRemote",
                         "-jar",
                         JAR.toString()))
                 .redirectErrorStream(true);
