@@ -30,7 +30,7 @@ final class CutOver {
 
     private static final int MOST_DOUBLINGS = 5;
 
-    private final WriteFence fence;
+    private final SourceFence fence;
     private final boolean stopWrites;
     private final Clock clock;
 
@@ -45,7 +45,7 @@ final class CutOver {
     private Obstacle lastFailure;
 
     /** @param stopWrites whether the operator fences the source; otherwise the user has stopped the writers */
-    CutOver(WriteFence fence, boolean stopWrites, Clock clock) {
+    CutOver(SourceFence fence, boolean stopWrites, Clock clock) {
         this.fence = fence;
         this.stopWrites = stopWrites;
         this.clock = clock;

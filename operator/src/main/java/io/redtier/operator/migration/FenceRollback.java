@@ -17,7 +17,7 @@ final class FenceRollback {
      *
      * @return the condition {@code Promoted} if the source may still be fenced
      */
-    static Optional<StatusCondition> cancel(ExternalNodes external, WriteFence fence, BooleanSupplier isCommitted) {
+    static Optional<StatusCondition> cancel(ExternalNodes external, SourceFence fence, BooleanSupplier isCommitted) {
         try (SourceNodes source = SourceNodes.connect(external, true)) {
             if (source.all().stream().anyMatch(fence::isOn) && !isCommitted.getAsBoolean()) {
                 lift(external, source, fence);
@@ -34,7 +34,7 @@ final class FenceRollback {
      *
      * @throws Obstacle if a node may still be fenced
      */
-    static void lift(ExternalNodes external, SourceNodes source, WriteFence fence) throws Obstacle {
+    static void lift(ExternalNodes external, SourceNodes source, SourceFence fence) throws Obstacle {
         String stillFenced = null;
         for (Node node : source.all()) {
             if (!lift(external, node, fence)) {
@@ -46,7 +46,7 @@ final class FenceRollback {
         }
     }
 
-    private static boolean lift(ExternalNodes external, Node node, WriteFence fence) {
+    private static boolean lift(ExternalNodes external, Node node, SourceFence fence) {
         try {
             if (!node.jedis().isBroken()) {
                 fence.lift(node);

@@ -25,7 +25,7 @@ final class Handover implements AutoCloseable {
     private final ExternalNodes external;
     private final SourceNodes source;
     private final CutOverTarget target;
-    private final WriteFence fence;
+    private final SourceFence fence;
     private final List<ShardCopy> shards = new ArrayList<>();
 
     private boolean foundFence;
@@ -34,7 +34,7 @@ final class Handover implements AutoCloseable {
     private boolean pastReturn;
     private boolean knownUnfenced;
 
-    Handover(ExternalNodes external, SourceNodes source, CutOverTarget target, WriteFence fence) {
+    Handover(ExternalNodes external, SourceNodes source, CutOverTarget target, SourceFence fence) {
         this.external = external;
         this.source = source;
         this.target = target;
@@ -54,8 +54,8 @@ final class Handover implements AutoCloseable {
 
     void requirePermission() throws Obstacle {
         for (Node node : source.all()) {
-            if (!WriteFence.isAllowed(node)) {
-                throw WriteFence.denied(node);
+            if (!SourceFence.isAllowed(node)) {
+                throw SourceFence.denied(node);
             }
         }
     }
@@ -80,20 +80,12 @@ final class Handover implements AutoCloseable {
         }
         long start = System.nanoTime();
         pausedWrites = true;
-        for (Node primary : source.primaries()) {
-            fence.raise(primary);
-        }
-        String counters = countersBehindFence();
+        String counters = WriteCounts.format(Concurrently.map(source.primaries(), this::fenceAndCount).stream()
+                .flatMap(Optional::stream)
+                .toList());
         ShardCopy.awaitAll(shards, LAST_WRITES);
         requireSameTopology();
-        for (Node primary : source.primaries()) {
-            if (!WriteFence.isFenced(primary).orElse(false)) {
-                throw new Obstacle(
-                        "FenceLifted",
-                        "min-replicas-to-write was reset on " + primary.name() + "; pause the source's operator, or"
-                                + " stop all writers and set spec.source.promote: WritesStopped");
-            }
-        }
+        Concurrently.map(source.primaries(), Handover::requireFence);
         commitAndPromote(counters);
         return foundFence ? Optional.empty() : Optional.of(Duration.ofNanos(System.nanoTime() - start));
     }
@@ -102,7 +94,8 @@ final class Handover implements AutoCloseable {
     Optional<Duration> withoutFence(List<WriteCounts> before) throws Obstacle {
         ShardCopy.awaitAll(shards, LAST_WRITES);
         requireSameTopology();
-        String counters = counters(true);
+        String counters =
+                WriteCounts.format(Concurrently.map(source.primaries(), primary -> WriteCounts.read(primary, true)));
         if (!counters.equals(WriteCounts.format(before))) {
             throw new Obstacle("SourceStillWritten", "the source still receives writes; stop all writers");
         }
@@ -144,28 +137,34 @@ final class Handover implements AutoCloseable {
         target.promote();
     }
 
-    /** The counters only refine the later watch, which also checks the fence. */
-    private String countersBehindFence() {
+    /** The counts only refine the later watch, which also checks the fence. */
+    private Optional<WriteCounts> fenceAndCount(Node primary) throws Obstacle {
+        fence.raise(primary);
         try {
-            return counters(false);
+            return Optional.of(WriteCounts.read(primary, false));
         } catch (JedisDataException e) {
-            return "";
+            return Optional.empty();
         }
     }
 
-    private String counters(boolean blocking) {
-        return WriteCounts.format(source.primaries().stream()
-                .map(primary -> WriteCounts.read(primary, blocking))
-                .toList());
+    private static Node requireFence(Node primary) throws Obstacle {
+        if (!SourceFence.isFenced(primary).orElse(false)) {
+            throw new Obstacle(
+                    SourceWatch.LIFTED,
+                    "min-replicas-to-write was reset on " + primary.name() + "; pause the source's operator, or"
+                            + " stop all writers and set spec.source.promote: WritesStopped");
+        }
+        return primary;
     }
 
     private void requireSameTopology() throws Obstacle {
-        for (Node node : source.all()) {
+        Concurrently.map(source.all(), node -> {
             if (node.replication().isPrimary() == source.replicas().contains(node)) {
                 throw ShardCopy.failover(node);
             }
-        }
-        requireSameSlots(source.primaries().stream().map(source::slots).toList());
+            return node;
+        });
+        requireSameSlots(Concurrently.map(source.primaries(), source::slots));
     }
 
     private void requireSameSlots(List<ShardSlots> slots) throws Obstacle {

@@ -109,7 +109,7 @@ public class Migration {
                         uid(cluster),
                         (uid, running) -> running != null && running.stopsWrites() == stopWrites
                                 ? running
-                                : new CutOver(WriteFence.of(uid), stopWrites, clock))
+                                : new CutOver(SourceFence.of(uid), stopWrites, clock))
                 .advance(nodes(external), target);
     }
 
@@ -125,7 +125,7 @@ public class Migration {
             return Optional.empty();
         }
         return FenceRollback.cancel(
-                        nodes(external), WriteFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster))
+                        nodes(external), SourceFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster))
                 .filter(failure -> canceled == null || canceled.mayBeFenced());
     }
 

@@ -42,7 +42,7 @@ record ServerVersion(boolean valkey, int major, int minor) {
         if (valkey) {
             return 11;
         }
-        if (isAtLeast(8, 5)) {
+        if (isAtLeast(8, 3)) {
             return 0;
         }
         return isAtLeast(7, 4) ? 12 : isAtLeast(7, 2) ? 11 : 10;

@@ -17,14 +17,12 @@ record ShardCopy(Node source, Node copy) {
      */
     static void awaitAll(List<ShardCopy> shards, Duration limit) throws Obstacle {
         long deadline = System.nanoTime() + limit.toNanos();
-        List<NodeInfo> goals =
-                shards.stream().map(shard -> shard.source.replication()).toList();
-        for (int i = 0; i < shards.size(); i++) {
-            shards.get(i).await(goals.get(i), deadline);
-        }
+        Concurrently.map(shards, shard -> shard.await(deadline));
     }
 
-    private void await(NodeInfo goal, long deadline) throws Obstacle {
+    /** Returns the offset that the copy has reached. */
+    private long await(long deadline) throws Obstacle {
+        NodeInfo goal = source.replication();
         if (!goal.isPrimary()) {
             throw failover(source);
         }
@@ -37,7 +35,7 @@ record ShardCopy(Node source, Node copy) {
                                 + "; the promotion continues when it is. See the condition Following");
             }
             if (state.offset() >= goal.offset()) {
-                return;
+                return state.offset();
             }
             if (System.nanoTime() - deadline >= 0) {
                 throw new Obstacle(

@@ -6,7 +6,7 @@ import io.redtier.operator.externalredis.Obstacle;
 final class SourceErrors {
 
     private static final String DISCOVERY_RULES =
-            "+ping +info, and in a Redis Cluster +cluster|info +cluster|nodes +cluster|shards";
+            "+ping +info, and in a Redis Cluster +cluster|info +cluster|nodes +cluster|shards +cluster|slots";
 
     private SourceErrors() {}
 

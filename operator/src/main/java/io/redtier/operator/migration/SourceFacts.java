@@ -32,7 +32,7 @@ record SourceFacts(
                 primary.slots(),
                 node.error("REPLCONF", "listening-port", "0").or(() -> psyncError(node, info.version())),
                 mayCompare(node),
-                WriteFence.isAllowed(node),
+                SourceFence.isAllowed(node),
                 node.setting("databases"));
     }
 

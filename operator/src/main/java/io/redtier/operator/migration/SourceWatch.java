@@ -84,7 +84,7 @@ final class SourceWatch {
 
     private StatusCondition fences(SourceNodes source) {
         Optional<Node> open = source.all().stream()
-                .filter(node -> !WriteFence.isFenced(node).orElse(false))
+                .filter(node -> !SourceFence.isFenced(node).orElse(false))
                 .findFirst();
         if (open.isEmpty()) {
             return StatusCondition.isTrue(
@@ -95,7 +95,7 @@ final class SourceWatch {
                     TYPE,
                     LIFTED,
                     open.get().name() + " is no longer fenced and can accept writes; shut the source down, or run"
-                            + " CONFIG SET min-replicas-to-write 1000 there");
+                            + " CONFIG SET min-replicas-to-write 1000000000 there");
         }
         return StatusCondition.isFalse(
                 TYPE,

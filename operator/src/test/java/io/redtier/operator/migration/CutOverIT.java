@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.policy.RedisProcess;
+import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,10 @@ class CutOverIT extends MigrationFixture {
         CutOverProgress done = advanceTo("CutOverComplete", stopWrites(), external, target);
 
         writer.assertNothingLostOn(target.nodes.get(0));
+        assertThat(RedisConf.ofSourceFence(on(source, jedis -> jedis.configGet("*"))))
+                .as("what the operator of a Redtier source leaves alone")
+                .contains(REPLICAS, "min-replicas-max-lag");
+        assertThat(RedisConf.ofSourceFence(Map.of(REPLICAS, "2"))).isEmpty();
         assertThat(done.pause()).isPresent();
         assertThat(done.comparedAt()).isPresent();
         SourceWatch watch = new SourceWatch(Promotion.StopWrites, target.committed);
@@ -161,7 +166,7 @@ class CutOverIT extends MigrationFixture {
 
         assertThatThrownBy(() -> advanceTo("CutOverComplete", cutOver, external, crashing))
                 .hasMessage("no answer");
-        assertThat(FenceRollback.cancel(external, WriteFence.of("another"), () -> false))
+        assertThat(FenceRollback.cancel(external, SourceFence.of("another"), () -> false))
                 .isEmpty();
         assertThat(setting(source, REPLICAS)).isNotEqualTo("0");
         assertThat(FenceRollback.cancel(external, FENCE, () -> false)).isEmpty();

@@ -38,10 +38,11 @@ import redis.clients.jedis.Jedis;
 /** Real sources, and real replicas of them in place of a RedisCluster and its relay. */
 abstract class MigrationFixture {
 
-    static final WriteFence FENCE = WriteFence.of("the-uid");
+    static final SourceFence FENCE = SourceFence.of("the-uid");
 
     /** The rules that docs/migrate.md gives for the user of the source. */
-    static final String COPY_RULES = "+ping +info +psync +replconf +cluster|info +cluster|nodes +cluster|shards";
+    static final String COPY_RULES =
+            "+ping +info +psync +replconf +cluster|info +cluster|nodes +cluster|shards +cluster|slots";
 
     static final String FENCE_RULES = "+config|get +config|set";
 

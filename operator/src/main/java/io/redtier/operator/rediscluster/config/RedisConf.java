@@ -47,7 +47,20 @@ public final class RedisConf {
      */
     public static final String REPLICAS_TO_WRITE = "min-replicas-to-write";
 
+    public static final String REPLICAS_MAX_LAG = "min-replicas-max-lag";
+
+    /** From this value on, {@link #REPLICAS_TO_WRITE} is the fence of a cut-over to another RedisCluster. */
+    public static final long SOURCE_FENCE = 1_000_000_000;
+
     private RedisConf() {}
+
+    /** Returns the directives that must not be reset on a node with these values, because they fence it as a source. */
+    public static Set<String> ofSourceFence(Map<String, String> current) {
+        String replicas = current.getOrDefault(REPLICAS_TO_WRITE, "");
+        return replicas.matches("\\d{1,10}") && Long.parseLong(replicas) >= SOURCE_FENCE
+                ? Set.of(REPLICAS_TO_WRITE, REPLICAS_MAX_LAG)
+                : Set.of();
+    }
 
     /** The text of {@code redis.conf}: what the operator sets itself, and {@code live}, see {@link #live}. */
     public static String render(RedisCluster cluster, SortedMap<String, String> live) {

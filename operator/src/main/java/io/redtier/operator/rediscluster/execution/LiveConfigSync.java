@@ -169,6 +169,7 @@ public class LiveConfigSync {
         String version = node.data().version();
         SortedMap<String, String> other = new TreeMap<>(own);
         other.entrySet().removeIf(entry -> isSame(version, entry.getKey(), entry.getValue(), has.get(entry.getKey())));
+        other.keySet().removeAll(RedisConf.ofSourceFence(has));
         while (!other.isEmpty()) {
             Answer answer = writer.set(node, other, credentials);
             if (answer instanceof Taken taken) {

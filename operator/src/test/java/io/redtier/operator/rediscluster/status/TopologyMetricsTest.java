@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +24,7 @@ class TopologyMetricsTest {
     TopologyMetricsTest() {
         shop.getMetadata().setNamespace("shop");
         shop.getMetadata().setName("shop");
+        shop.setSpec(new RedisClusterSpec());
     }
 
     @Test

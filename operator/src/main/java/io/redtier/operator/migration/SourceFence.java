@@ -1,6 +1,7 @@
 package io.redtier.operator.migration;
 
 import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.rediscluster.config.RedisConf;
 import java.util.Optional;
 
 /**
@@ -11,20 +12,20 @@ import java.util.Optional;
  * {@code PPP} is the previous value, plus 500 if {@code min-replicas-max-lag} was 0. So any operator process can lift the
  * fence without a record, and no RedisCluster lifts the fence of another. Immutable.
  */
-record WriteFence(int owner) {
+record SourceFence(int owner) {
 
-    private static final String REPLICAS = "min-replicas-to-write";
+    private static final String REPLICAS = RedisConf.REPLICAS_TO_WRITE;
 
     /** With the value 0, Redis ignores {@link #REPLICAS}. */
-    private static final String MAX_LAG = "min-replicas-max-lag";
+    private static final String MAX_LAG = RedisConf.REPLICAS_MAX_LAG;
 
-    private static final long BASE = 1_000_000_000;
+    private static final long BASE = RedisConf.SOURCE_FENCE;
     private static final int OWNERS = 1_000_000;
     private static final int PER_OWNER = 1000;
     private static final int LAG_WAS_ZERO = 500;
 
-    static WriteFence of(String clusterUid) {
-        return new WriteFence(Math.floorMod(clusterUid.hashCode(), OWNERS));
+    static SourceFence of(String clusterUid) {
+        return new SourceFence(Math.floorMod(clusterUid.hashCode(), OWNERS));
     }
 
     /** Returns whether the node can be fenced. The server checks the permission before it rejects an unknown setting. */
