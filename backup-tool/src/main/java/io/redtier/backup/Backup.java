@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -32,8 +33,10 @@ public final class Backup {
     private final BackupStorage storage;
     private final RedisCredentials login;
     private final String listenHost;
+    private final RdbImport plainFiles;
 
-    private Backup(BackupConfig config, BackupStorage storage, RedisCredentials login, String listenHost) {
+    private Backup(BackupConfig config, BackupStorage storage, RedisCredentials login, String listenHost, Path shared) {
+        this.plainFiles = new RdbImport(config, storage, shared);
         this.config = config;
         this.storage = storage;
         this.login = login;
@@ -43,8 +46,8 @@ public final class Backup {
     /**
      * Runs one to its end.
      *
-     * @param environment {@code REDTIER_BACKUP}; {@code REDTIER_FILES}, {@code REDTIER_RESULT} and {@code REDTIER_LISTEN_HOST}
-     *     where these are not a pod's
+     * @param environment {@code REDTIER_BACKUP}; {@code REDTIER_FINGERPRINT} once a restore of plain RDB files has begun;
+     *     {@code REDTIER_FILES}, {@code REDTIER_RUN}, {@code REDTIER_RESULT} and {@code REDTIER_LISTEN_HOST} where these are not a pod's
      * @return the exit status
      */
     public static int run(String command, Map<String, String> environment) {
@@ -56,13 +59,13 @@ public final class Backup {
                     storage(config.destination()),
                     RedisCredentials.in(
                             Path.of(environment.getOrDefault("REDTIER_FILES", "/etc/redtier")), config.certified()),
-                    environment.getOrDefault("REDTIER_LISTEN_HOST", "0.0.0.0"));
+                    environment.getOrDefault("REDTIER_LISTEN_HOST", "0.0.0.0"),
+                    Path.of(environment.getOrDefault("REDTIER_RUN", "/run/redtier")));
             String words =
                     switch (command) {
                         case "backup" -> backup.make();
-                        case "inspect-backup" ->
-                            MAPPER.writeValueAsString(summary(Manifest.read(backup.storage, config.path())));
-                        default -> backup.serve();
+                        case "inspect-backup" -> MAPPER.writeValueAsString(backup.inspect());
+                        default -> backup.serve(environment.get("REDTIER_FINGERPRINT"));
                     };
             Files.writeString(result, words);
             return 0;
@@ -105,9 +108,24 @@ public final class Backup {
         return deleted;
     }
 
+    private Map<String, Object> inspect() throws IOException {
+        Optional<Manifest> manifest = Manifest.find(storage, config.path());
+        if (manifest.isPresent()) {
+            return summary(manifest.get());
+        }
+        RdbImport.Inspected files = plainFiles.inspect(login, listenHost);
+        Map<String, Object> summary = summary(files.manifest());
+        summary.put("fingerprint", files.fingerprint());
+        return summary;
+    }
+
     /** Until the pod is deleted, or somebody finds that the backup is damaged. */
-    private String serve() throws IOException {
-        Manifest manifest = Manifest.read(storage, config.path());
+    private String serve(String fingerprint) throws IOException {
+        Optional<RdbImport.Inspected> files = plainFiles.inspected(fingerprint);
+        Manifest manifest = files.isPresent() ? files.get().manifest() : Manifest.read(storage, config.path());
+        SnapshotServer.Sender sender = files.isPresent()
+                ? (number, shard, out) -> plainFiles.send(files.get().sources().get(number), shard, out)
+                : SnapshotServer.stored(storage, config.path());
         CompletableFuture<String> end = new CompletableFuture<>();
         SnapshotServer.Listener listener = new SnapshotServer.Listener() {
             @Override
@@ -120,8 +138,7 @@ public final class Backup {
                 end.completeExceptionally(new IOException(message));
             }
         };
-        try (SnapshotServer server =
-                new SnapshotServer(storage, config.path(), login, listenHost, listener, () -> "{}")) {
+        try (SnapshotServer server = new SnapshotServer(sender, login, listenHost, listener, () -> "{}")) {
             server.offer(manifest.shards());
             return end.join();
         }

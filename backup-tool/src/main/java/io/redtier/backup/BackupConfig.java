@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param sources the nodes that snapshots are taken from, one for each shard; none where a backup is read
  * @param expired folders of earlier backups, to be deleted when this one is good
  * @param host the name in the certificates of the nodes; null where they speak without TLS
+ * @param rdbBytes size of the largest plain RDB file that the pod can load for a test; 0 if it has no Redis container
  */
 record BackupConfig(
         Destination destination,
@@ -25,7 +26,8 @@ record BackupConfig(
         String mode,
         List<Source> sources,
         List<String> expired,
-        String host) {
+        String host,
+        long rdbBytes) {
 
     static final String VARIABLE = "REDTIER_BACKUP";
 
@@ -33,6 +35,7 @@ record BackupConfig(
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     BackupConfig {
+        path = path == null ? null : normalized(path);
         sources = sources == null ? List.of() : List.copyOf(sources);
         expired = expired == null ? List.of() : List.copyOf(expired);
     }
@@ -53,6 +56,11 @@ record BackupConfig(
             String authority) {}
 
     record Source(String pod, String host, int port) {}
+
+    /** Removes a leading {@code ./} and trailing slashes, which a bucket would take for part of a key. The root is {@code .}. */
+    static String normalized(String path) {
+        return path.replaceFirst("/+$", "").replaceFirst("^\\./+", "");
+    }
 
     Optional<String> certified() {
         return Optional.ofNullable(host);

@@ -5,12 +5,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,7 +64,49 @@ final class DirectoryStorage implements BackupStorage {
 
     @Override
     public InputStream read(String path) throws IOException {
-        return Files.newInputStream(resolve(path));
+        Path file = resolve(path);
+        if (Files.isRegularFile(file.getParent())) {
+            throw new NoSuchFileException(path);
+        }
+        return open(file);
+    }
+
+    private InputStream open(Path file) throws IOException {
+        try {
+            return Files.newInputStream(file);
+        } catch (AccessDeniedException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private StorageException unreadable(Path file, AccessDeniedException e) {
+        return new StorageException(
+                "/" + root.relativize(file) + " on the volume is not readable; give the pod's group read permission",
+                e);
+    }
+
+    @Override
+    public List<StoredFile> list(String directory, String start) throws IOException {
+        Path folder = directory.isEmpty() ? root : resolve(directory);
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        List<StoredFile> found = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                String name = file.getFileName().toString();
+                if (name.startsWith(start) && !Files.isDirectory(file)) {
+                    // A broken link stays in the list, so that it is reported instead of skipped.
+                    found.add(
+                            Files.isRegularFile(file)
+                                    ? new StoredFile(name, Files.size(file), () -> open(file))
+                                    : new StoredFile(name, 0, InputStream::nullInputStream));
+                }
+            }
+        } catch (AccessDeniedException e) {
+            throw unreadable(folder, e);
+        }
+        return found;
     }
 
     @Override

@@ -77,7 +77,7 @@ record Manifest(
     /** Empty if no backup was finished in that folder. */
     static Optional<Manifest> find(BackupStorage storage, String path) throws IOException {
         Manifest manifest;
-        try (InputStream in = storage.read(path + "/" + FILE)) {
+        try (InputStream in = storage.read(path.equals(".") ? FILE : path + "/" + FILE)) {
             manifest = MAPPER.readValue(in, Manifest.class);
         } catch (NoSuchFileException e) {
             return Optional.empty();

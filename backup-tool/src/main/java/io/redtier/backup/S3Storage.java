@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
@@ -92,6 +93,26 @@ final class S3Storage implements BackupStorage {
             return client.getObject(request -> request.bucket(bucket).key(prefix + path));
         } catch (NoSuchKeyException e) {
             throw new NoSuchFileException(path);
+        } catch (SdkException e) {
+            throw explained(e);
+        }
+    }
+
+    @Override
+    public List<StoredFile> list(String directory, String start) throws IOException {
+        String folder = directory.isEmpty() ? "" : directory + "/";
+        try {
+            return client
+                    .listObjectsV2Paginator(request -> request.bucket(bucket)
+                            .prefix(prefix + folder + start)
+                            .delimiter("/"))
+                    .contents()
+                    .stream()
+                    .map(object -> {
+                        String name = object.key().substring(prefix.length() + folder.length());
+                        return new StoredFile(name, object.size(), () -> read(folder + name));
+                    })
+                    .toList();
         } catch (SdkException e) {
             throw explained(e);
         }

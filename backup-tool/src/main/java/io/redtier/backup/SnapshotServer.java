@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -29,8 +30,7 @@ final class SnapshotServer implements AutoCloseable {
     private static final int BUFFER = 1 << 16;
     private static final int SILENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(5);
 
-    private final BackupStorage storage;
-    private final String path;
+    private final Sender sender;
     private final RedisCredentials login;
     private final ServerSocket socket;
     private final Listener listener;
@@ -43,10 +43,21 @@ final class SnapshotServer implements AutoCloseable {
         default void requested(int shard) {}
 
         /** A client has loaded a snapshot and counted its keys. */
-        void loaded(int shard, long keys);
+        default void loaded(int shard, long keys) {}
+
+        /** Returns the reply to any other command; empty for OK. */
+        default Optional<String> answer(String command, int shard, List<String> arguments) {
+            return Optional.empty();
+        }
 
         /** Nobody can load a snapshot, for the reason that {@code message} gives. */
         void failed(String message);
+    }
+
+    /** Writes a snapshot to a client. A {@link StorageException} is reported to the listener. */
+    @FunctionalInterface
+    interface Sender {
+        void send(int number, Shard shard, OutputStream out) throws IOException;
     }
 
     /**
@@ -63,14 +74,30 @@ final class SnapshotServer implements AutoCloseable {
             Listener listener,
             Supplier<String> progress)
             throws IOException {
-        this.storage = storage;
-        this.path = path;
+        this(stored(storage, path), login, host, listener, progress);
+    }
+
+    SnapshotServer(Sender sender, RedisCredentials login, String host, Listener listener, Supplier<String> progress)
+            throws IOException {
+        this.sender = sender;
         this.login = login;
         this.listener = listener;
         this.progress = progress;
         this.socket = login.listen();
         socket.bind(new InetSocketAddress(host, PORT));
         thread("snapshots", this::accept);
+    }
+
+    /** Returns the sender for the snapshots of a backup. */
+    static Sender stored(BackupStorage storage, String path) {
+        return (number, shard, out) -> {
+            try {
+                SnapshotFile.read(storage, path, shard, out);
+            } catch (DamagedException e) {
+                throw new StorageException(
+                        path + "/" + shard.file() + " " + e.getMessage() + "; restore another backup", e);
+            }
+        };
     }
 
     /** What clients can have from now on. */
@@ -153,6 +180,11 @@ final class SnapshotServer implements AutoCloseable {
                 case "LOADED" -> listener.loaded(shard, number(words));
                 case "FAILED" -> listener.failed(String.join(" ", words.subList(1, words.size())));
                 default -> { // SELECT, REPLCONF, and what else a client says of itself
+                    return say(
+                            out,
+                            "+"
+                                    + listener.answer(command, shard, words.subList(1, words.size()))
+                                            .orElse("OK"));
                 }
             }
             return say(out, "+OK");
@@ -160,10 +192,7 @@ final class SnapshotServer implements AutoCloseable {
 
         private void send(Shard stored, OutputStream out) throws IOException {
             try {
-                SnapshotFile.read(storage, path, stored, out);
-            } catch (DamagedException e) {
-                listener.failed(path + "/" + stored.file() + " " + e.getMessage() + "; restore another backup");
-                throw e;
+                sender.send(shard, stored, out);
             } catch (StorageException e) {
                 listener.failed(e.getMessage());
                 throw e;

@@ -88,6 +88,11 @@ class S3StorageIT {
                 .hasMessageContaining("s3.caSecretRef");
     }
 
+    @Test
+    void selectsPlainRdbFilesInABucket() throws IOException {
+        RdbSelectionTest.assertSelections(S3Storage.of(server.destination(S3Server.BUCKET)));
+    }
+
     /** As on a machine of Amazon's without {@code secretRef}: a server at a known address hands out a login. */
     @Test
     void withoutALoginThatOfTheMachineIsUsed() throws IOException {

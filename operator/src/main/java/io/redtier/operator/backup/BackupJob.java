@@ -50,7 +50,7 @@ public final class BackupJob {
     /** Longer than operators are away. */
     private static final int KEPT_SECONDS = (int) TimeUnit.DAYS.toSeconds(2);
 
-    private static final String DISK = "ephemeral-storage";
+    static final String DISK = "ephemeral-storage";
 
     /** For logs, in bytes. */
     private static final long DISK_MARGIN = 64 << 20;
@@ -181,7 +181,7 @@ public final class BackupJob {
                 DefaultRequests.fallback(cluster, limits));
     }
 
-    private static Container verify(Container redis, int shards, ResourceRequirements resources) {
+    static Container verify(Container redis, int shards, ResourceRequirements resources) {
         // Figures of the container called redis are not to be had here.
         List<EnvVar> environment = new ArrayList<>(redis.getEnv().stream()
                 .filter(variable -> variable.getValueFrom() == null

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.backup.BackupPhase;
@@ -132,13 +133,15 @@ public final class RestoreReconciler {
     }
 
     /** Applies the Deployment that serves the backup; returns why it gets no pod. */
-    private Optional<String> deploy(RedisCluster cluster, StatefulSet redis, Source source, KubernetesClient client) {
+    private Optional<String> deploy(
+            RedisCluster cluster, StatefulSet redis, Source source, long rdbBytes, KubernetesClient client) {
         try {
             Deployment store = client.resource(RestoreServer.deployment(
                             cluster,
                             redis,
                             source.destination(),
                             source.path(),
+                            rdbBytes,
                             settings,
                             NamespaceLimits.read(client, cluster.getMetadata().getNamespace())))
                     .forceConflicts()
@@ -168,23 +171,36 @@ public final class RestoreReconciler {
             return new Restored(
                     Optional.of(isFalse(TYPE, "Waiting", "waiting for the Redis pods to be created")), before);
         }
-        Optional<String> rejected = deploy(cluster, redis.get(), source, client);
+        PodWords pods = new PodWords(client.pods()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withLabel(RestoreServer.LABEL, cluster.getMetadata().getUid())
+                .list()
+                .getItems());
+        long rdbBytes =
+                RdbRestore.largestFile(cluster, deployment(cluster, client).get(), pods);
+        Optional<String> rejected = deploy(cluster, redis.get(), source, rdbBytes, client);
         if (rejected.isPresent()) {
             return new Restored(
                     Optional.of(isFalse(
                             TYPE, BLOCKED, "the pod that reads the backup cannot be created: " + rejected.get())),
                     before);
         }
-        PodWords pods = new PodWords(client.pods()
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withLabel(RestoreServer.LABEL, cluster.getMetadata().getUid())
-                .list()
-                .getItems());
         if (before == null) {
-            return inspect(cluster, source, pods);
+            Restored inspected = inspect(cluster, source, pods, rdbBytes > 0);
+            if (inspected.status() != null) {
+                RdbRestore.inspection(pods)
+                        .flatMap(summary -> RdbRestore.accepted(cluster, summary))
+                        .ifPresent(
+                                files -> client.resource(files).forceConflicts().serverSideApply());
+            }
+            return inspected;
         }
         client.resource(RestoreServer.service(cluster)).forceConflicts().serverSideApply();
-        Optional<String> failure = pods.last(RestoreServer.CONTAINER).or(pods::obstacle);
+        Optional<String> failure = pods.last(RestoreServer.CONTAINER)
+                .or(() -> RdbRestore.inspection(pods)
+                        .filter(words ->
+                                rdbBytes > 0 && BackupSummary.parse(words).isEmpty()))
+                .or(pods::obstacle);
         return new Restored(
                 Optional.of(failure.map(why -> isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically"))
                         .orElseGet(() -> isFalse(
@@ -195,17 +211,25 @@ public final class RestoreReconciler {
     }
 
     /** Before any pod gets it. */
-    private static Restored inspect(RedisCluster cluster, Source source, PodWords pods) {
-        Optional<String> words = pods.last(RestoreServer.INSPECTION);
+    private static Restored inspect(RedisCluster cluster, Source source, PodWords pods, boolean isPlain) {
+        Optional<String> words = RdbRestore.inspection(pods);
         Optional<BackupSummary> summary = words.flatMap(BackupSummary::parse);
         if (summary.isEmpty()) {
             return new Restored(
                     Optional.of(words.or(pods::obstacle)
-                            .map(why -> isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically"))
-                            .orElseGet(() -> isFalse(TYPE, "Reading", "inspecting the backup " + source.path()))),
+                            .map(why -> RdbRestore.failure(why)
+                                    .orElseGet(() ->
+                                            isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically")))
+                            .orElseGet(() -> isFalse(
+                                    TYPE,
+                                    "Reading",
+                                    (isPlain
+                                                    ? "a temporary Redis server is checking the RDB files of "
+                                                    : "inspecting the backup ")
+                                            + source.path()))),
                     null);
         }
-        Optional<StatusCondition> problem = problem(cluster, summary.get());
+        Optional<StatusCondition> problem = problem(cluster, summary.get(), isPlain);
         if (problem.isPresent()) {
             return new Restored(problem, null);
         }
@@ -218,7 +242,7 @@ public final class RestoreReconciler {
                 Optional.of(isFalse(TYPE, "Loading", "the pods are loading " + found.getKeys() + " keys")), found);
     }
 
-    private static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup) {
+    private static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup, boolean isPlain) {
         boolean isSharded = cluster.getSpec().getMode() == Mode.Cluster;
         if (isSharded != (backup.mode() == Mode.Cluster)) {
             return Optional.of(isFalse(
@@ -228,7 +252,12 @@ public final class RestoreReconciler {
                             + cluster.getSpec().getMode()
                             + " mode; delete this RedisCluster, and create it with mode: " + backup.mode()));
         }
-        return RestoreCapacity.problem(cluster, backup).map(why -> isFalse(TYPE, RestoreCapacity.TOO_LARGE, why));
+        String context =
+                isPlain && isSharded && backup.shards() < cluster.getSpec().getShards()
+                        ? "one Redis node loads a whole RDB file before rebalancing, so "
+                        : "";
+        return RestoreCapacity.problem(cluster, backup)
+                .map(why -> isFalse(TYPE, RestoreCapacity.TOO_LARGE, context + why));
     }
 
     /** @throws IllegalStateException with what is wrong, and what to do */
@@ -260,12 +289,19 @@ public final class RestoreReconciler {
         return source;
     }
 
+    private static Resource<Deployment> deployment(RedisCluster cluster, KubernetesClient client) {
+        return client.apps()
+                .deployments()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withName(ClusterNames.restore(cluster));
+    }
+
     private static void remove(RedisCluster cluster, KubernetesClient client) {
         String namespace = cluster.getMetadata().getNamespace();
-        client.apps()
-                .deployments()
+        deployment(cluster, client).delete();
+        client.configMaps()
                 .inNamespace(namespace)
-                .withName(ClusterNames.restore(cluster))
+                .withName(RdbRestore.configMap(cluster))
                 .delete();
         client.services()
                 .inNamespace(namespace)

@@ -31,7 +31,7 @@ public final class RestoreServer {
     /** The container that gives it out. */
     public static final String CONTAINER = "restore";
 
-    private static final String COMPONENT = "restore";
+    static final String COMPONENT = "restore";
 
     private RestoreServer() {}
 
@@ -40,12 +40,14 @@ public final class RestoreServer {
      *
      * @param redis the StatefulSet of the data pods
      * @param path the folder of the backup
+     * @param rdbBytes size of the largest plain RDB file; 0 for a backup
      */
     public static Deployment deployment(
             RedisCluster cluster,
             StatefulSet redis,
             BackupDestination destination,
             String path,
+            long rdbBytes,
             InjectionSettings settings,
             NamespaceLimits limits) {
         ResourceRequirements given = cluster.getSpec().getRestoreFrom().getResources();
@@ -66,9 +68,12 @@ public final class RestoreServer {
                 .endSelector()
                 .withNewTemplate()
                 .withMetadata(MeshMembership.podMetadata(labels(cluster), cluster))
-                .withSpec(tool.pod(
-                        tool.container(INSPECTION, configuration, given),
-                        tool.container(CONTAINER, configuration, given)))
+                .withSpec(
+                        rdbBytes > 0
+                                ? RdbRestore.pod(cluster, tool, path, rdbBytes, limits)
+                                : tool.pod(
+                                        tool.container(INSPECTION, configuration, given),
+                                        tool.container(CONTAINER, configuration, given)))
                 .endTemplate()
                 .endSpec()
                 .build();

@@ -50,7 +50,7 @@ class BackupResourcesTest {
     }
 
     private PodSpec restore(NamespaceLimits limits) {
-        return RestoreServer.deployment(cluster, REDIS, VOLUME, "path", SETTINGS, limits)
+        return RestoreServer.deployment(cluster, REDIS, VOLUME, "path", 0, SETTINGS, limits)
                 .getSpec()
                 .getTemplate()
                 .getSpec();

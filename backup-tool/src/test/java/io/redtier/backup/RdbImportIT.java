@@ -1,0 +1,397 @@
+package io.redtier.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.testredis.RedisProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
+import redis.clients.jedis.util.JedisClusterCRC16;
+
+/** The containers of a restore pod, with the operator's script and RDB files that real servers wrote. */
+class RdbImportIT {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Path SCRIPTS =
+            Path.of("../operator/src/main/resources/redtier/rediscluster").toAbsolutePath();
+    private static final Path SERVERS = Path.of(
+                    System.getenv().getOrDefault("REDTIER_STATE", "../.redtier"), "tools/servers")
+            .toAbsolutePath();
+    private static final int KEYS = 6000;
+
+    @TempDir
+    static Path shared;
+
+    private static RedisProcess writer;
+    private static Jedis source;
+
+    @TempDir
+    Path pod;
+
+    private Path volume;
+    private String host;
+    private final Map<String, String> environment = new HashMap<>();
+
+    @BeforeAll
+    static void start() throws IOException {
+        writer = RedisProcess.start(
+                shared, "--databases", "32", "--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes");
+        source = new Jedis(writer.host(), 6379, (int) PATIENCE.toMillis());
+    }
+
+    @AfterAll
+    static void stop() {
+        source.close();
+        writer.close();
+    }
+
+    @BeforeEach
+    void emptyVolume() throws IOException {
+        volume = Files.createDirectories(pod.resolve("volume/in"));
+        Files.createDirectories(pod.resolve("run"));
+        Files.createDirectories(pod.resolve("data"));
+        source.select(0);
+        source.flushAll();
+    }
+
+    @Test
+    void shardsWithInterleavedSlotsGetTheSlotsOfTheirKeys() throws Exception {
+        save("export-0001.rdb", slot -> slot / 100 % 2 == 0);
+        save("export-0002.rdb", slot -> false);
+        save("export-0003.rdb", slot -> slot / 100 % 2 == 1);
+
+        JsonNode summary = MAPPER.readTree(inspect("Cluster", "in/export"));
+
+        assertThat(summary.path("keys").asInt()).isEqualTo(KEYS);
+        assertThat(summary.path("shards").asInt()).isEqualTo(2);
+        assertThat(summary.path("usedMemory").asLong()).isPositive();
+        CompletableFuture<Integer> server = start("restore", "Cluster", "in/export", 1);
+        for (int shard = 0; shard < 2; shard++) {
+            BitSet owned = SlotLayoutTest.slots(cli("-n", "" + shard, "SLOTS").strip());
+            int parity = shard;
+            assertThat(keys(slot -> slot / 100 % 2 == parity))
+                    .allMatch(key -> owned.get(JedisClusterCRC16.getSlot(key)));
+        }
+        assertThat(fetch(1)).isEqualTo(Files.readAllBytes(volume.resolve("export-0003.rdb")));
+
+        byte[] changed = Files.readAllBytes(volume.resolve("export-0001.rdb"));
+        changed[changed.length / 2] ^= 1;
+        Files.write(volume.resolve("export-0001.rdb"), changed);
+        assertThat(fetch(0).length).isLessThan(changed.length);
+        assertThat(result(server)).startsWith("export-0001.rdb changed during the restore");
+
+        environment.put("REDTIER_FINGERPRINT", "of-other-files");
+        assertThat(result(start("restore", "Cluster", "in/export", 1)))
+                .startsWith("the RDB files in in/export changed");
+    }
+
+    @Test
+    void aMissingShardAndOverlappingFilesAreRejected() throws Exception {
+        save("a.rdb", slot -> slot < 10_000);
+        assertThat(inspect("Cluster", "in")).matches("no RDB file in in has keys in slots \\d+-16383; add the file.*");
+        assertThat(inspect("Cluster", "in/a.rdb")).contains("\"shards\":1");
+
+        save("b.rdb", slot -> slot >= 9_900);
+        assertThat(inspect("Cluster", "in")).startsWith("a.rdb and b.rdb both have keys in slot 99");
+        assertThat(inspect("Sentinel", "in")).startsWith("OtherMode: in has 2 RDB files, but Sentinel mode loads one");
+    }
+
+    /** A node that loads the file as an append-only file would claim that slot. */
+    @Test
+    void theSlotOfAnExpiredKeyStaysWithItsFile() throws Exception {
+        source.set("lasting", "value");
+        source.sendCommand(() -> "DEBUG".getBytes(StandardCharsets.UTF_8), "SET-ACTIVE-EXPIRE", "0");
+        source.set("{lasting}expired", "value", SetParams.setParams().px(1));
+        save("dump.rdb");
+
+        assertThat(inspect("Cluster", "in")).contains("\"keys\":2,");
+    }
+
+    @Test
+    void severalDatabasesNeedAnotherModeAndEnoughDatabases() throws Exception {
+        source.set("key", "value");
+        source.select(20);
+        source.set("key", "value");
+        save("dump.rdb");
+
+        assertThat(inspect("Cluster", "in")).startsWith("OtherMode: dump.rdb uses a database other than 0");
+        assertThat(inspect("Standalone", "in")).contains("set spec.config.databases");
+        environment.put("REDIS_DIRECTIVES", "databases 21");
+        assertThat(inspect("Standalone", "in")).contains("\"keys\":2,");
+    }
+
+    @Test
+    void damagedFilesAreRejected() throws Exception {
+        Path file = save("dump.rdb", slot -> true);
+        byte[] whole = Files.readAllBytes(file);
+        byte[] flipped = whole.clone();
+        flipped[new String(whole, StandardCharsets.ISO_8859_1).indexOf("value")] ^= 1;
+
+        Files.write(file, Arrays.copyOf(whole, whole.length / 2));
+        assertThat(inspect("Cluster", "in")).startsWith("dump.rdb is truncated").contains("Short read");
+        Files.write(file, flipped);
+        assertThat(inspect("Sentinel", "in"))
+                .startsWith("dump.rdb is truncated, corrupt")
+                .contains("checksum");
+        Files.write(file, whole);
+        Files.write(file, whole, StandardOpenOption.APPEND);
+        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb has more data after its snapshot");
+        Files.write(file, new byte[0]);
+        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb is empty");
+        Files.write(file, new byte[] {0x1f, (byte) 0x8b, 8});
+        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb is compressed with gzip");
+        Files.writeString(file, "<Error>AccessDenied</Error>");
+        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb is not an RDB file");
+    }
+
+    @Test
+    void aFileWithoutAChecksumIsRestoredUnlessItIsTruncated() throws Exception {
+        try (RedisProcess unchecked = RedisProcess.start(volume, "--rdbchecksum", "no");
+                Jedis jedis = new Jedis(unchecked.host(), 6379)) {
+            jedis.set("key", "value");
+            jedis.save();
+        }
+        assertThat(inspect("Standalone", "in")).contains("\"keys\":1,");
+
+        byte[] whole = Files.readAllBytes(volume.resolve("dump.rdb"));
+        Files.write(volume.resolve("dump.rdb"), Arrays.copyOf(whole, whole.length - 3));
+        assertThat(inspect("Standalone", "in")).startsWith("dump.rdb is truncated");
+    }
+
+    @Test
+    void theDelimiterThatRedisCliLeavesOnStandardOutputIsRemoved() throws Exception {
+        source.set("key", "value");
+        Path file = volume.resolve("dump.rdb");
+        new ProcessBuilder("redis-cli", "-h", writer.host(), "--rdb", "-")
+                .redirectOutput(file.toFile())
+                .start()
+                .waitFor();
+        byte[] written = Files.readAllBytes(file);
+        assertThat(inspect("Sentinel", "in/dump.rdb")).contains("\"keys\":1,");
+
+        CompletableFuture<Integer> server = start("restore", "Sentinel", "in/dump.rdb", 1);
+
+        assertThat(cli("SLOTS").strip()).isEqualTo("none");
+        assertThat(fetch(0)).isEqualTo(Arrays.copyOf(written, written.length - 40));
+        cli("FAILED", "stop");
+        assertThat(result(server)).isEqualTo("stop");
+    }
+
+    @Test
+    void aPodWithoutRoomForTheFilesAsksForIt() throws Exception {
+        long bytes = Files.size(save("dump.rdb"));
+
+        assertThat(result(start("inspect-backup", "Sentinel", "in", 0)))
+                .startsWith("found RDB files of up to " + bytes + " bytes");
+    }
+
+    static Stream<String> servers() {
+        return "all".equals(System.getProperty("versions"))
+                ? Stream.of("valkey-8.0", "redis-8.0", "redis-8.8", "valkey-9.1")
+                : Stream.of("valkey-8.0");
+    }
+
+    @ParameterizedTest
+    @MethodSource("servers")
+    void aFileOfANewerServerNeedsThatServer(String server) throws Exception {
+        Path bin = SERVERS.resolve(server).resolve("bin");
+        assumeThat(bin).as("no %s here", server).exists();
+        String path = bin + ":" + System.getenv("PATH");
+        writeWith(
+                path,
+                "--cluster-enabled yes --cluster-port 16379 --cluster-require-full-coverage no --bind " + address(),
+                "CLUSTER ADDSLOTSRANGE 0 16383",
+                "HSET hash field value");
+
+        assertThat(inspect("Sentinel", "in"))
+                .startsWith("dump.rdb has an RDB format that this server cannot read; set spec.version");
+        environment.put("PATH", path);
+        assertThat(inspect("Cluster", "in")).contains("\"keys\":1,");
+        assertThat(inspect("Sentinel", "in")).contains("\"keys\":1,");
+    }
+
+    @Test
+    void dataOfAModuleNeedsThatModule() throws Exception {
+        Path modules = SERVERS.resolve("modules");
+        assumeThat(modules.resolve("redisearch.so"))
+                .as("RediSearch is not installed")
+                .exists();
+        writeWith(
+                System.getenv("PATH"),
+                "--loadmodule " + modules.resolve("redisearch.so"),
+                "PING",
+                "FT.SUGADD words hello 1");
+
+        assertThat(inspect("Sentinel", "in")).contains("data of the module type trietype0; set spec.image");
+        environment.put("REDTIER_MODULES", modules.toString());
+        assertThat(inspect("Sentinel", "in")).contains("\"keys\":1,");
+    }
+
+    /** Writes dump.rdb with the server on {@code path}. The last command is repeated until it returns 1. */
+    private void writeWith(String path, String options, String first, String last) throws Exception {
+        String socket = pod.resolve("writer.sock").toString();
+        ProcessBuilder builder = new ProcessBuilder(
+                        "sh", "-c", "exec redis-server --port 0 --unixsocket " + socket + " " + options)
+                .directory(volume.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(pod.resolve("writer.log").toFile());
+        builder.environment().put("PATH", path);
+        Process server = builder.start();
+        try {
+            await().atMost(PATIENCE)
+                    .until(() -> output("redis-cli", "-s", socket, "PING").startsWith("PONG"));
+            output(("redis-cli -s " + socket + " " + first).split(" ", -1));
+            await().atMost(PATIENCE).until(() -> output(("redis-cli -s " + socket + " " + last).split(" ", -1))
+                    .startsWith("1"));
+            output("redis-cli", "-s", socket, "SAVE");
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    private static List<String> keys(IntPredicate slots) {
+        return IntStream.range(0, KEYS)
+                .mapToObj(i -> "key-" + i)
+                .filter(key -> slots.test(JedisClusterCRC16.getSlot(key)))
+                .toList();
+    }
+
+    private Path save(String name, IntPredicate slots) throws IOException {
+        source.flushAll();
+        String[] pairs =
+                keys(slots).stream().flatMap(key -> Stream.of(key, "value")).toArray(String[]::new);
+        if (pairs.length > 0) {
+            source.mset(pairs);
+        }
+        return save(name);
+    }
+
+    private Path save(String name) throws IOException {
+        source.save();
+        return Files.copy(shared.resolve("dump.rdb"), volume.resolve(name));
+    }
+
+    /** Runs both init containers, and returns the termination message. */
+    private String inspect(String mode, String path) throws Exception {
+        CompletableFuture<Integer> status = start("inspect-backup", mode, path, Long.MAX_VALUE);
+        ProcessBuilder builder = new ProcessBuilder(
+                        "sh", SCRIPTS.resolve("check-rdb.sh").toString())
+                .redirectErrorStream(true)
+                .redirectOutput(pod.resolve("check.log").toFile());
+        builder.environment().putAll(environment);
+        builder.environment()
+                .putAll(Map.of(
+                        "REDTIER_CONFIG",
+                        SCRIPTS.toString(),
+                        "REDTIER_DATA",
+                        pod.resolve("data").toString(),
+                        "REDTIER_BIND",
+                        host,
+                        "STORE",
+                        host,
+                        "MODE",
+                        mode,
+                        "CLUSTER_UID",
+                        "cluster",
+                        "POD_UID",
+                        "pod"));
+        Process script = builder.start();
+        try {
+            return result(status);
+        } finally {
+            List<ProcessHandle> children = script.descendants().toList();
+            script.destroyForcibly().waitFor();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** Starts a container of the tool, and returns when it listens or has exited. */
+    private CompletableFuture<Integer> start(String command, String mode, String path, long rdbBytes)
+            throws IOException {
+        host = address();
+        environment.putAll(Map.of(
+                BackupConfig.VARIABLE,
+                MAPPER.writeValueAsString(Map.of(
+                        "destination",
+                        Map.of("folder", volume.getParent().toString()),
+                        "path",
+                        path,
+                        "mode",
+                        mode,
+                        "rdbBytes",
+                        rdbBytes)),
+                "REDTIER_RESULT",
+                pod.resolve("result").toString(),
+                "REDTIER_FILES",
+                pod.resolve("none").toString(),
+                "REDTIER_RUN",
+                pod.resolve("run").toString(),
+                "REDTIER_LISTEN_HOST",
+                host));
+        Map<String, String> copy = Map.copyOf(environment);
+        CompletableFuture<Integer> status =
+                CompletableFuture.supplyAsync(() -> Backup.run(command, copy), work -> new Thread(work).start());
+        await().atMost(PATIENCE).until(() -> {
+            if (!status.isDone()) {
+                return cli("SHARDS").matches("\\d+\\s*");
+            }
+            return true;
+        });
+        return status;
+    }
+
+    private static String address() {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        return "127.202." + random.nextInt(1, 250) + "." + random.nextInt(1, 250);
+    }
+
+    private String result(CompletableFuture<Integer> status) throws Exception {
+        int exit = status.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        String message = Files.readString(pod.resolve("result"));
+        assertThat(exit).as(message).isEqualTo(message.startsWith("{") ? 0 : 1);
+        return message;
+    }
+
+    private byte[] fetch(int shard) throws IOException {
+        Path file = Files.createTempFile(pod, "shard", ".rdb");
+        cli("-n", "" + shard, "--rdb", file.toString());
+        return Files.readAllBytes(file);
+    }
+
+    private String cli(String... arguments) throws IOException {
+        return output(Stream.concat(Stream.of("redis-cli", "-h", host), Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+
+    private static String output(String... command) throws IOException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+}
