@@ -1595,9 +1595,9 @@ spec:
                         || (sign(quantity(string(self[''cpu'']))) >= 0 && quantity(string(self[''cpu''])).isLessThan(quantity(''100'')))'
                 type: object
               restoreFrom:
-                description: 'The backup to restore into this new RedisCluster. The
-                  mode must match the backup; the number of shards can differ. Default:
-                  the RedisCluster starts empty.'
+                description: 'The backup or the RDB files to restore into this new
+                  RedisCluster. The mode must match the backup; the number of shards
+                  can differ. Default: the RedisCluster starts empty.'
                 properties:
                   backup:
                     description: Name of a RedisBackup in the same namespace.
@@ -1726,8 +1726,11 @@ spec:
                         or s3: {bucket: backups}'
                       rule: has(self.pvc) != has(self.s3)
                   path:
-                    description: Directory of a backup whose RedisBackup no longer
-                      exists, such as shop/cache/cache-20261221-0300.
+                    description: 'Directory of a backup whose RedisBackup no longer
+                      exists, such as shop/cache/cache-20261221-0300. Also accepts
+                      plain RDB files, one for each shard: a file, a directory with
+                      .rdb files, or the name of an export whose files are called
+                      <name>-0001.rdb and so on.'
                     maxLength: 512
                     minLength: 1
                     type: string

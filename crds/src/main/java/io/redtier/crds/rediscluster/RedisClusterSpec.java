@@ -237,7 +237,7 @@ public class RedisClusterSpec {
     private BackupSpec backup;
 
     @JsonPropertyDescription(
-            "The backup to restore into this new RedisCluster. The mode must match the backup; the number of shards "
+            "The backup or the RDB files to restore into this new RedisCluster. The mode must match the backup; the number of shards "
                     + "can differ. Default: the RedisCluster starts empty.")
     private RestoreSpec restoreFrom;
 

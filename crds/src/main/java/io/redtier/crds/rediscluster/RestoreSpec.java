@@ -26,7 +26,9 @@ public class RestoreSpec {
     private String backup;
 
     @JsonPropertyDescription(
-            "Directory of a backup whose RedisBackup no longer exists, such as shop/cache/cache-20261221-0300.")
+            "Directory of a backup whose RedisBackup no longer exists, such as shop/cache/cache-20261221-0300."
+                    + " Also accepts plain RDB files, one for each shard: a file, a directory with .rdb files, or the name of an export"
+                    + " whose files are called <name>-0001.rdb and so on.")
     @Size(min = 1, max = 512)
     @ValidationRule(
             value = "!self.startsWith('/') && !self.contains('..')",
