@@ -51,7 +51,7 @@
     <!-- Where the sources are; a release says so. -->
     <repository.address />
     <!-- Of the JVMs of tests, which start often and live for a minute: what is compiled at length is never worth it. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing</argLine>
     <!-- How many classes of integration tests run at once: they mostly wait for servers of their own. -->
     <it.forks>2</it.forks>
     <maven.compiler.release>17</maven.compiler.release>
