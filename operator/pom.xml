@@ -13,7 +13,7 @@
   <properties>
     <!-- Nodes and pods of one observation are compared as the very objects that they are. -->
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
-    <unit.forks>2</unit.forks>
+    <unit.forks>3</unit.forks>
     <!-- One for each suite. -->
     <it.forks>5</it.forks>
   </properties>
