@@ -32,7 +32,10 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
-/** A RedisCluster in Cluster mode follows a real Redis Cluster through failures on both sides, and is promoted. */
+/**
+ * A RedisCluster in Cluster mode on the {@link io.redtier.devcluster.EmbeddedCluster} follows a real Redis Cluster through
+ * failures on both sides, and is promoted.
+ */
 @ExtendWith(Arena.Provider.class)
 @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
 class FollowingShardsChaosIT {
