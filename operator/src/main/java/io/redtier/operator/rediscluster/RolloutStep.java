@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
@@ -66,6 +67,7 @@ final class RolloutStep {
                 .or(() -> specError);
         ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods());
         return state.isHealthy()
+                        && !Following.hasCopy(cluster)
                         && !state.rollingOut()
                         && !ClusterSpec.isPaused(cluster)
                         && maintenance.window().allows(Disruption.POD_RESTART)

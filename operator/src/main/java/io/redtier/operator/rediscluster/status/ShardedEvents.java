@@ -67,7 +67,9 @@ final class ShardedEvents {
 
     static List<NewEvent> between(RedisClusterStatus before, RedisClusterStatus now) {
         List<NewEvent> all = new ArrayList<>();
-        if (ClusterConditions.isForming(before) && !ClusterConditions.isForming(now)) {
+        if (ClusterConditions.isForming(before)
+                && !ClusterConditions.isForming(now)
+                && !sizes(now).isEmpty()) {
             all.add(normal(
                     "FormedCluster",
                     pods(now, ShardedEvents::isOwner).size() + " primaries own all " + Slots.COUNT + " slots"));

@@ -91,6 +91,7 @@ class FollowingShardsChaosIT {
                 shop.annotate("redtier.io/rotate-passwords", "1");
                 shop.awaitEvents("PasswordsRotated");
                 arena.faults().kill(shop.namespace(), "shop-1");
+                replacePods(shop, "shop-relay-"); // the other Redis nodes must log in with the new password
                 awaitFollowing(shop, app, "with a new operator", 4);
 
                 shop.apply(spec.replace("legacy}", "legacy, promote: StopWrites}"));
