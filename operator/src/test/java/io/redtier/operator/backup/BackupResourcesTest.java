@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.BackupSpec;
@@ -84,6 +85,22 @@ class BackupResourcesTest {
                                 .get("memory")
                                 .toString()))
                 .containsExactly("1Gi", "2Gi", "3Gi", "3Gi");
+    }
+
+    @Test
+    void thePodForRdbFilesRemembersTheirSizeAndHasRoomForThem() {
+        cluster.getMetadata().setUid("0123abcd-0000");
+        Deployment deployment =
+                RestoreServer.deployment(cluster, REDIS, VOLUME, "path", 1L << 30, SETTINGS, Namespaces.STRICT);
+        PodSpec pod = deployment.getSpec().getTemplate().getSpec();
+
+        assertThat(RdbRestore.largestFile(cluster, deployment, new PodWords(List.of())))
+                .isEqualTo(1L << 30);
+        assertThat(pod.getInitContainers().get(0).getResources().getRequests().get("ephemeral-storage"))
+                .hasToString("1344Mi");
+        assertThat(containers(pod)).hasSize(3).allSatisfy(container -> assertThat(
+                        container.getResources().getLimits())
+                .containsKeys("cpu", "memory"));
     }
 
     @Test
