@@ -32,7 +32,6 @@ import redis.clients.jedis.Jedis;
  */
 @Command(name = "migration-benchmark")
 public final class MigrationBenchmark implements Callable<Integer> {
-    private static final String NAMESPACE = "bench-migration";
     private static final int PORT = 6379;
     private static final int ROUNDS = 3;
     private static final int FILL_BATCH = 50_000;
@@ -61,6 +60,7 @@ public final class MigrationBenchmark implements Callable<Integer> {
     private KubernetesClient client;
     private RedisProcess source;
     private Jedis control;
+    private String namespace;
 
     /**
      * The duration of one copy, in seconds.
@@ -115,6 +115,7 @@ public final class MigrationBenchmark implements Callable<Integer> {
             if (cluster != null) {
                 cluster.deleteAlone();
             }
+            namespace = "bench-migration-" + (round + 1);
             cluster = checkedCluster();
             bare[round] = copyDirectly();
             Timing timing = copyTo(cluster);
@@ -134,13 +135,13 @@ public final class MigrationBenchmark implements Callable<Integer> {
     }
 
     private TestCluster checkedCluster() throws Exception {
-        TestCluster cluster = new TestCluster(client, NAMESPACE, false, SPEC);
+        TestCluster cluster = new TestCluster(client, namespace, false, SPEC);
         client.resource("""
                         apiVersion: redtier.io/v1alpha1
                         kind: ExternalRedis
                         metadata: {name: old, namespace: %s, labels: {redtier.io/use: allowed}}
                         spec: {mode: Standalone, endpoints: [{host: %s, port: %s}]}
-                        """.formatted(NAMESPACE, source.host(), source.port())).serverSideApply();
+                        """.formatted(namespace, source.host(), source.port())).serverSideApply();
         awaitPhase("Checked");
         return cluster;
     }
@@ -185,7 +186,7 @@ public final class MigrationBenchmark implements Callable<Integer> {
     private void cutOver(TestCluster cluster, MigrationWriters writers) throws Exception {
         String password = cluster.password();
         String service = client.services()
-                .inNamespace(NAMESPACE)
+                .inNamespace(namespace)
                 .withName("shop")
                 .get()
                 .getSpec()
@@ -220,7 +221,7 @@ public final class MigrationBenchmark implements Callable<Integer> {
 
     private Resource<GenericKubernetesResource> resource() {
         return client.genericKubernetesResources("redtier.io/v1alpha1", "RedisCluster")
-                .inNamespace(NAMESPACE)
+                .inNamespace(namespace)
                 .withName("shop");
     }
 
