@@ -69,7 +69,10 @@ public final class PrimaryObserver implements AutoCloseable {
     private SourceState successorOr(SourceState current) {
         try {
             Address named = directory.askNext();
-            return named.equals(primary) ? current : moveTo(named, current);
+            // The only address of a Standalone source can be that of a Service, which now leads to another server.
+            return named.equals(primary) && !connector.source().mode().equals("Standalone")
+                    ? current
+                    : moveTo(named, current);
         } catch (ProblemException e) {
             return current;
         }
