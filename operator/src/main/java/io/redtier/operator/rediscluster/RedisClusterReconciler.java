@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -219,6 +220,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             OperatorConfig operator,
             InjectionSettings images,
             Migration migration,
+            KubernetesClient client,
             NamespaceLimitsCache limits,
             @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
         this.settings = operator.rediscluster();
@@ -254,7 +256,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             memory.drop(deleted.getMetadata().getUid());
             observer.disconnect(deleted.getMetadata().getUid());
             report.removeMetrics(deleted);
-            follow.forget(deleted);
+            follow.forget(deleted, client);
         });
         this.hasObserved = memory.slot();
     }

@@ -4,6 +4,7 @@ import static io.redtier.operator.rediscluster.follow.FollowReport.COMPATIBLE;
 import static io.redtier.operator.rediscluster.follow.FollowReport.FOLLOWING;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.externalredis.ExternalRedis;
@@ -32,11 +33,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /** Takes a RedisCluster with {@code spec.source} from the checks through the copy to its promotion. Thread-safe. */
 public final class FollowStep {
 
+    private static final Logger LOG = Logger.getLogger(FollowStep.class);
     private static final Duration IMMEDIATELY = Duration.ofMillis(1);
 
     private final Migration migration;
@@ -85,9 +89,19 @@ public final class FollowStep {
         return Optional.of(status);
     }
 
-    /** Drops what is kept in memory for a deleted RedisCluster. */
-    public void forget(RedisCluster cluster) {
+    /** Forgets a deleted RedisCluster, and tries once to lift a fence that its unfinished promotion may have left. */
+    public void forget(RedisCluster cluster, KubernetesClient client) {
         migration.forget(cluster);
+        if (Following.isFollowing(cluster) && cluster.getSpec().getSource().getPromote() != null) {
+            CompletableFuture.runAsync(() -> migration
+                            .abort(cluster, SourceChecks.external(cluster, client))
+                            .ifPresent(fenced -> LOG.warn(fenced.message())))
+                    .exceptionally(e -> {
+                        LOG.warnf(
+                                "Could not check the source of a deleted RedisCluster for a fence: %s", e.getMessage());
+                        return null;
+                    });
+        }
     }
 
     public FollowReport apply(

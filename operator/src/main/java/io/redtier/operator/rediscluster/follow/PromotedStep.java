@@ -58,17 +58,18 @@ final class PromotedStep {
                 relays.remove(cluster, context);
             }
             if (cluster.getSpec().getSource() != null) {
-                conditions.add(watch(cluster, context));
+                conditions.add(watch(cluster, state, context));
             }
         }
         return new FollowReport(
                 conditions, records.get().applyTo(status), false, promoting ? Optional.of(SOON) : Optional.empty());
     }
 
-    private StatusCondition watch(RedisCluster cluster, Context<RedisCluster> context) {
+    /** A source that is gone takes seconds to check, so repairs go first. */
+    private StatusCondition watch(RedisCluster cluster, ClusterState state, Context<RedisCluster> context) {
         String uid = cluster.getMetadata().getUid();
         Watched last = watched.get(uid);
-        if (last == null || !last.at().plus(WATCH_EVERY).isAfter(clock.instant())) {
+        if (last == null || state.serves() && !last.at().plus(WATCH_EVERY).isAfter(clock.instant())) {
             StatusCondition condition = migration.watch(cluster, externalOrNull(cluster, context));
             last = new Watched(clock.instant(), condition);
             watched.put(uid, last);

@@ -21,15 +21,14 @@ public final class RecordStore {
         this.cluster = cluster;
         this.client = context.getClient();
         String name = ClusterNames.sourceRecord(cluster);
-        this.stored = Following.hasCopy(cluster)
-                ? Optional.ofNullable(client.configMaps()
+        this.stored = context.getSecondaryResourcesAsStream(ConfigMap.class)
+                .filter(map -> map.getMetadata().getName().equals(name))
+                .filter(map -> map.getData().containsKey(SourceRecord.COMPLETED_AT))
+                .findFirst()
+                .or(() -> Optional.ofNullable(client.configMaps()
                         .inNamespace(cluster.getMetadata().getNamespace())
                         .withName(name)
-                        .get())
-                : context.getSecondaryResourcesAsStream(ConfigMap.class)
-                        .filter(map -> map.getMetadata().getName().equals(name))
-                        .filter(map -> map.getData().containsKey(SourceRecord.COMPLETED_AT))
-                        .findFirst();
+                        .get()));
     }
 
     SourceRecord get() {

@@ -197,7 +197,9 @@ final class StatusBuilder {
         if (node.isUp()) {
             status.setVersion(node.data().version());
         }
-        primary.filter(p -> p == node || node.replicates(p) && node.data().linkUp())
+        primary.filter(p -> p == node || node.replicates(p))
+                .filter(p -> node.data().role() != NodeView.Role.REPLICA
+                        || node.data().linkUp())
                 .ifPresent(p -> status.setLagBytes(
                         Math.max(0, p.data().offset() - node.data().offset()) / LAG_UNIT * LAG_UNIT));
         return status;

@@ -205,6 +205,10 @@ public class StatusReport {
         RedisCluster fresh = new RedisCluster();
         fresh.getMetadata().setName(cluster.getMetadata().getName());
         fresh.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
+        if (status.getSource() != null) {
+            // A successor of the same name must not inherit the start of a copy, or a promotion.
+            fresh.getMetadata().setUid(cluster.getMetadata().getUid());
+        }
         fresh.setStatus(status);
         return fresh;
     }

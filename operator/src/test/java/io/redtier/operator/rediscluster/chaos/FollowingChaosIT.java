@@ -140,6 +140,7 @@ class FollowingChaosIT {
             RedisProcess full = fill(servers.redis("--repl-diskless-sync-delay", "0"));
             SourceUnderTest source = new SourceUnderTest(shop);
             source.standalone(full.host(), true);
+            source.awaitPhase(SourcePhase.Following);
             awaitReplicated(source, full, "copied");
 
             source.standalone(full.host(), false);
@@ -178,6 +179,12 @@ class FollowingChaosIT {
             resource(shop).delete();
             eventually("the pods are gone", () -> assertThat(shop.pods(Labels.REDIS))
                     .isEmpty());
+            eventually("the objects are gone", () -> assertThat(shop.client()
+                            .configMaps()
+                            .inNamespace(shop.namespace())
+                            .withName("shop-source")
+                            .get())
+                    .isNull());
             shop.apply(STANDBY.formatted(""));
             shop.awaitCondition("SourceCompatible", "False", "TargetNotEmpty");
             assertThat(source.relay()).isNull();
