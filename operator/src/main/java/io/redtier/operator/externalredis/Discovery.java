@@ -142,7 +142,7 @@ record Discovery(Servers servers, boolean anyVersion) {
     }
 
     private String primary(String endpoint, String name, ExternalAccess access) throws Obstacle {
-        Target target = new Target(endpoint, access.sentinels(), "spec.sentinel.secretRef", access.transport());
+        Target target = sentinel(endpoint, access);
         if (!info(target).isSentinel()) {
             throw new Obstacle(
                     WRONG_MODE,
@@ -166,6 +166,25 @@ record Discovery(Servers servers, boolean anyVersion) {
                                                     .sorted()
                                                     .collect(joining(", "))));
         }
+    }
+
+    /** Returns the running replicas that the first reachable sentinel knows; none if no sentinel tells. */
+    List<String> monitoredReplicas(ExternalRedisSpec spec, ExternalAccess access) {
+        for (String endpoint : ExternalAddresses.endpoints(spec)) {
+            try (Jedis jedis = servers.open(sentinel(endpoint, access))) {
+                return jedis.sentinelReplicas(spec.getSentinel().getPrimaryName()).stream()
+                        .filter(replica -> !replica.get("flags").contains("s_down"))
+                        .map(replica -> replica.get("ip") + ":" + replica.get("port"))
+                        .toList();
+            } catch (Obstacle | JedisException e) {
+                // Another sentinel may answer.
+            }
+        }
+        return List.of();
+    }
+
+    private static Target sentinel(String address, ExternalAccess access) {
+        return new Target(address, access.sentinels(), "spec.sentinel.secretRef", access.transport());
     }
 
     ServerInfo info(Target target) throws Obstacle {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisSpec;
+import io.redtier.crds.rediscluster.Mode;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 
@@ -21,6 +22,13 @@ public record ExternalNodes(Servers servers, ExternalRedisSpec spec, ExternalAcc
             throw new Obstacle("SecretMissing", access.problems().get(0));
         }
         return new Discovery(servers, true).nodes(spec, access);
+    }
+
+    /** Returns the replicas that the sentinels know. They include one that a failover has just made a primary. */
+    public List<String> monitoredReplicas() {
+        return spec.getMode() == Mode.Sentinel
+                ? new Discovery(servers, true).monitoredReplicas(spec, access)
+                : List.of();
     }
 
     /** Opens an authenticated connection to the node at {@code host:port}. */

@@ -16,6 +16,7 @@ final class Compatibility {
     static final String CUT_OVER_RULES = "~* +@read +@transaction +select +command";
 
     private static final long MEBIBYTE = 1 << 20;
+    private static final int SLOTS = 16_384;
 
     /**
      * A Redis node of the RedisCluster.
@@ -50,6 +51,7 @@ final class Compatibility {
             check.databases(primary);
             check.slots(primary);
         }
+        check.coverage(primaries);
         if (check.problems.isEmpty()) {
             return StatusCondition.isTrue(SourceCheck.TYPE, "ChecksPassed", check.summary(primaries));
         }
@@ -139,6 +141,19 @@ final class Compatibility {
         }
     }
 
+    /** With {@code cluster-require-full-coverage no}, a Redis Cluster that has lost a shard reports itself as healthy. */
+    private void coverage(List<SourceFacts> primaries) {
+        int served =
+                primaries.stream().mapToInt(primary -> primary.slots().count()).sum();
+        if (served > 0 && served < SLOTS) {
+            problems.put(
+                    "ClusterDown",
+                    (SLOTS - served) + " slots of the source have no running primary, so a copy would lack their keys;"
+                            + " run redis-cli --cluster check "
+                            + primaries.get(0).address() + " for details");
+        }
+    }
+
     private String summary(List<SourceFacts> primaries) {
         List<String> parts = new ArrayList<>();
         parts.add("the source can be copied: " + primaries.get(0).info().version() + ", "
@@ -149,6 +164,8 @@ final class Compatibility {
         }
         if (!primaries.stream().allMatch(SourceFacts::mayFence)) {
             parts.add("without CONFIG SET, you must stop the writers yourself");
+        } else if (!primaries.stream().map(SourceFacts::info).allMatch(SourceFence::stopsScripts)) {
+            parts.add("before Redis 6.2.7, you must stop the writers yourself");
         }
         if (target.mode() != Mode.Cluster && primaries.get(0).databases().orElse(0L) > target.databases()) {
             parts.add("do not use its databases above " + (target.databases() - 1));

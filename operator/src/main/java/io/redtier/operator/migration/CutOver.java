@@ -35,6 +35,7 @@ final class CutOver {
     private final Clock clock;
 
     private boolean mayBeFenced;
+    private boolean leftFence;
     private Comparison comparison;
     private Instant comparedAt;
     private List<WriteCounts> writes = List.of();
@@ -71,10 +72,20 @@ final class CutOver {
                 return failed(handover, SourceErrors.of(e));
             } finally {
                 mayBeFenced = stopWrites && handover.mayBeFenced();
+                leftFence = mayBeFenced && (leftFence || handover.hasSeenFence());
             }
         } catch (Obstacle | JedisException e) {
-            return waiting(SourceErrors.of(e));
+            // Clients may still reach a source that the operator cannot reach.
+            return waiting(leftFence ? FenceRollback.notLifted("the source") : withWayOut(SourceErrors.of(e)));
         }
+    }
+
+    private static Obstacle withWayOut(Obstacle cause) {
+        return cause.reason().equals("Unreachable")
+                ? new Obstacle(
+                        cause.reason(),
+                        "if the source is gone for good, set spec.source.promote: Force. " + cause.getMessage())
+                : cause;
     }
 
     private CutOverProgress advance(SourceNodes source, Handover handover) throws Obstacle {

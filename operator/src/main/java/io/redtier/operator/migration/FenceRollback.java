@@ -10,6 +10,8 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Lifts the fence of a cut-over that did not complete. */
 final class FenceRollback {
 
+    static final String NOT_LIFTED = "FenceNotLifted";
+
     private FenceRollback() {}
 
     /**
@@ -24,8 +26,8 @@ final class FenceRollback {
             }
             return Optional.empty();
         } catch (Obstacle | JedisException e) {
-            Obstacle cause = notLifted("the source");
-            return Optional.of(StatusCondition.isFalse(CutOverProgress.TYPE, cause.reason(), cause.getMessage()));
+            return Optional.of(StatusCondition.isFalse(
+                    CutOverProgress.TYPE, NOT_LIFTED, notLifted("the source").getMessage()));
         }
     }
 
@@ -63,9 +65,9 @@ final class FenceRollback {
         }
     }
 
-    private static Obstacle notLifted(String node) {
+    static Obstacle notLifted(String node) {
         return new Obstacle(
-                "FenceNotLifted",
+                NOT_LIFTED,
                 "the cut-over was canceled, but " + node + " does not answer and may still be fenced; the operator"
                         + " retries. If it rejects writes, reset its min-replicas-to-write");
     }

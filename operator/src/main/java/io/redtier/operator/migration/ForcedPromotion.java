@@ -25,6 +25,7 @@ final class ForcedPromotion {
         }
         long keys = 0;
         List<String> emptied = new ArrayList<>();
+        List<String> reloaded = new ArrayList<>();
         for (int shard = 0; shard < Math.max(1, target.slots().size()); shard++) {
             try (Node node = target.open(shard)) {
                 NodeInfo info = node.info();
@@ -35,15 +36,17 @@ final class ForcedPromotion {
                 }
                 keys += info.keys();
                 // The value -1 means that the process has never had a link.
-                if (info.keys() == 0
-                        && info.text("master_link_down_since_seconds").equals("-1")) {
-                    emptied.add(node.name());
+                if (info.text("master_link_down_since_seconds").equals("-1")) {
+                    (info.keys() == 0 ? emptied : reloaded).add(node.name());
                 }
             }
         }
         target.commit("");
         target.promote();
         String loss = emptied.isEmpty() ? "" : String.join(", ", emptied) + " lost the whole copy in a restart, and ";
+        if (!reloaded.isEmpty()) {
+            loss += String.join(", ", reloaded) + " lost any unsaved data in a restart, and ";
+        }
         return StatusCondition.isTrue(
                 CutOverProgress.TYPE,
                 "Forced",

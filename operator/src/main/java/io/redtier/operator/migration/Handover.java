@@ -52,11 +52,14 @@ final class Handover implements AutoCloseable {
         return !knownUnfenced;
     }
 
+    /** Returns whether this attempt has found or raised the fence. */
+    boolean hasSeenFence() {
+        return foundFence || raisedFence;
+    }
+
     void requirePermission() throws Obstacle {
         for (Node node : source.all()) {
-            if (!SourceFence.isAllowed(node)) {
-                throw SourceFence.denied(node);
-            }
+            SourceFence.requirePossible(node);
         }
     }
 
@@ -118,7 +121,7 @@ final class Handover implements AutoCloseable {
      * @throws Obstacle if a node may still be fenced
      */
     void rollBack() throws Obstacle {
-        if (pastReturn || !(foundFence || raisedFence) || (foundFence && target.isCommitted())) {
+        if (pastReturn || !hasSeenFence() || (foundFence && target.isCommitted())) {
             return;
         }
         FenceRollback.lift(external, source, fence);

@@ -38,6 +38,7 @@ public class Migration {
     public static final Set<String> SOURCE_WRITABLE = Set.of(SourceWatch.WRITTEN, SourceWatch.LIFTED);
 
     private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration LIFT_EVERY = Duration.ofSeconds(30);
 
     private final Servers servers;
     private final Connections connections;
@@ -45,6 +46,7 @@ public class Migration {
     private final Clock clock;
     private final Map<String, CutOver> cutOvers = new ConcurrentHashMap<>();
     private final Map<String, SourceWatch> watches = new ConcurrentHashMap<>();
+    private final Map<String, Instant> nextLift = new ConcurrentHashMap<>();
 
     public Migration(Servers servers, Connections connections, KubernetesClient client, Clock clock) {
         this.servers = servers;
@@ -121,12 +123,30 @@ public class Migration {
      */
     public Optional<StatusCondition> abort(RedisCluster cluster, ExternalRedis external) {
         CutOver canceled = cutOvers.remove(uid(cluster));
-        if (external == null) {
-            return Optional.empty();
+        Optional<StatusCondition> failure = external != null
+                ? liftFence(cluster, external)
+                : Optional.of(StatusCondition.isFalse(
+                        CutOverProgress.TYPE,
+                        FenceRollback.NOT_LIFTED,
+                        "the cut-over was canceled, but the source may still be fenced; restore the ExternalRedis and"
+                                + " its label, so that the operator can lift the fence"));
+        return failure.filter(any -> canceled == null || canceled.mayBeFenced());
+    }
+
+    /**
+     * Occasionally lifts the fence of a canceled promotion again. A Redis node that was unreachable at the time returns
+     * with its fence, and so does a node whose configuration file a sentinel rewrote during the cut-over.
+     */
+    public void liftRemainingFence(RedisCluster cluster, ExternalRedis external) {
+        if (!clock.instant().isBefore(nextLift.getOrDefault(uid(cluster), Instant.MIN))) {
+            liftFence(cluster, external);
+            nextLift.put(uid(cluster), clock.instant().plus(LIFT_EVERY));
         }
+    }
+
+    private Optional<StatusCondition> liftFence(RedisCluster cluster, ExternalRedis external) {
         return FenceRollback.cancel(
-                        nodes(external), SourceFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster))
-                .filter(failure -> canceled == null || canceled.mayBeFenced());
+                nodes(external), SourceFence.of(uid(cluster)), () -> ClusterTarget.isCommitted(client, cluster));
     }
 
     /**
@@ -166,6 +186,7 @@ public class Migration {
     public void forget(RedisCluster cluster) {
         cutOvers.remove(uid(cluster));
         watches.remove(uid(cluster));
+        nextLift.remove(uid(cluster));
     }
 
     private ExternalNodes nodes(ExternalRedis external) {

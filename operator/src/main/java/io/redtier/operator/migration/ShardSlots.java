@@ -2,6 +2,7 @@ package io.redtier.operator.migration;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The hash slots of one primary. Immutable.
@@ -28,6 +29,14 @@ record ShardSlots(String ranges, boolean moving) {
                         .filter(column -> column.matches("\\d{1,5}(-\\d{1,5})?"))
                         .collect(Collectors.joining(",")),
                 columns.stream().anyMatch(column -> column.startsWith("[")));
+    }
+
+    int count() {
+        return Stream.of(ranges.split(",", -1))
+                .filter(range -> !range.isEmpty())
+                .map(range -> range.split("-", -1))
+                .mapToInt(ends -> Integer.parseInt(ends[ends.length - 1]) - Integer.parseInt(ends[0]) + 1)
+                .sum();
     }
 
     int first() {

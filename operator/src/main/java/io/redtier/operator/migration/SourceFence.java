@@ -36,6 +36,24 @@ record SourceFence(int owner) {
                         .isPresent();
     }
 
+    /** Returns whether the fence stops every write. Before Redis 6.2.7, scripts ignore it. */
+    static boolean stopsScripts(NodeInfo info) {
+        return info.version().isAtLeast(6, 2) && !info.text("redis_version").matches("6\\.2\\.[0-6]");
+    }
+
+    /** Throws if the node cannot be fenced, or if its fence would let writes through. */
+    static void requirePossible(Node node) throws Obstacle {
+        if (!stopsScripts(NodeInfo.parse(node.jedis().info("server")))) {
+            throw new Obstacle(
+                    "FenceDenied",
+                    "before Redis 6.2.7, writes by scripts cannot be stopped; upgrade " + node.name() + ", or stop all"
+                            + " writers yourself and set spec.source.promote: WritesStopped");
+        }
+        if (!isAllowed(node)) {
+            throw denied(node);
+        }
+    }
+
     /** Returns whether the node has a fence of any origin, or nothing if the node does not show its settings. */
     static Optional<Boolean> isFenced(Node node) {
         return node.setting(REPLICAS)
@@ -76,7 +94,7 @@ record SourceFence(int owner) {
         }
     }
 
-    static Obstacle denied(Node node) {
+    private static Obstacle denied(Node node) {
         return new Obstacle(
                 "FenceDenied",
                 "the operator may not stop writes on " + node.name() + "; grant its user +config|get +config|set, or"

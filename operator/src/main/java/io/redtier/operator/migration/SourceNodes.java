@@ -8,7 +8,9 @@ import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -36,17 +38,24 @@ final class SourceNodes implements AutoCloseable {
     static SourceNodes connect(ExternalNodes source, boolean withReplicas) throws Obstacle {
         SourceNodes nodes = new SourceNodes(source.spec().getMode() == Mode.Cluster);
         try {
+            Set<String> replicas = new LinkedHashSet<>();
             for (ExternalNodeStatus found : source.discover()) {
                 if (found.getRole() == NodeRole.Primary) {
                     Node node = nodes.open(source, found.getAddress());
                     nodes.primaries.add(new Primary(node, nodes.slots(node)));
-                } else if (withReplicas && ExternalAddresses.port(found.getAddress()) != 0) {
-                    // A relay announces port 0.
-                    nodes.addReplica(source, found.getAddress());
+                } else {
+                    replicas.add(found.getAddress());
                 }
             }
             if (nodes.primaries.isEmpty()) {
                 throw new Obstacle("NoPrimary", "the source has no primary; repair the source");
+            }
+            if (withReplicas) {
+                // During a failover, the sentinels still name the old primary, which no longer lists its successor.
+                replicas.addAll(source.monitoredReplicas());
+                // A relay announces port 0.
+                replicas.removeIf(address -> ExternalAddresses.port(address) == 0);
+                replicas.forEach(address -> nodes.addReplica(source, address));
             }
         } catch (Obstacle | RuntimeException e) {
             nodes.close();

@@ -59,6 +59,28 @@ class CompatibilityTest {
     }
 
     @Test
+    void rejectsARedisClusterThatHasLostAShard() {
+        String version = "redis_version:7.0.15";
+
+        assertThat(check(version, version, new ShardSlots("0-5460,7000", false)).message())
+                .startsWith("10922 slots of the source have no running primary");
+        assertThat(check(version, version, new ShardSlots("0,1-16383", false)).reason())
+                .isEqualTo("ChecksPassed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5.0.14, false", "6.0.20, false", "6.2.6, false", "6.2.7, true", "6.2.14, true", "7.0.0, true"})
+    void onlyAFenceThatStopsScriptsIsUsed(String version, boolean usable) {
+        String source = "redis_version:" + version;
+
+        assertThat(SourceFence.stopsScripts(NodeInfo.parse(source))).isEqualTo(usable);
+        assertThat(check(source, "redis_version:7.0.15", ShardSlots.NONE)
+                        .message()
+                        .contains("stop the writers yourself"))
+                .isNotEqualTo(usable);
+    }
+
+    @Test
     void scoresAreEqualHoweverAVersionPrintsThem() {
         assertThat(KeyDigests.digest("zset", reply("a", "0.10000000000000001", "b", "inf")))
                 .isEqualTo(KeyDigests.digest("zset", reply("a", "0.1", "b", "inf")))

@@ -302,5 +302,9 @@ class CutOverIT extends MigrationFixture {
 
         Copies restarted = new Copies(servers.redis("--replicaof", source.host(), "6379"));
         assertThat(ForcedPromotion.run(status, restarted).message()).contains("copy-0 lost the whole copy");
+
+        on(target.nodes.get(0), Jedis::save);
+        Copies reloaded = new Copies(servers.redis("--replicaof", source.host(), "6379", "--dbfilename", "copy-0.rdb"));
+        assertThat(ForcedPromotion.run(status, reloaded).message()).contains("copy-0 lost any unsaved data");
     }
 }

@@ -122,11 +122,16 @@ final class PromotionStep {
 
     private Optional<StatusCondition> cancel(RedisCluster cluster, ExternalRedis external, RecordStore records) {
         if (!records.get().has(SourceRecord.CUT_OVER_STARTED_AT)) {
+            if (records.get().has(SourceRecord.CUT_OVER_CANCELED_AT) && external != null) {
+                migration.liftRemainingFence(cluster, external);
+            }
             return Optional.empty();
         }
         Optional<StatusCondition> pending = migration.abort(cluster, external);
-        if (pending.isEmpty() && external != null) {
-            records.put(records.get().with(SourceRecord.CUT_OVER_STARTED_AT, null));
+        if (pending.isEmpty()) {
+            records.put(records.get()
+                    .with(SourceRecord.CUT_OVER_STARTED_AT, null)
+                    .with(SourceRecord.CUT_OVER_CANCELED_AT, now()));
         }
         return pending;
     }

@@ -27,6 +27,8 @@ record SourceRecord(Map<String, String> entries) {
     static final String COPIED_AT = "copied-at";
     /** Present while the source may be fenced by a cut-over that is not committed. */
     static final String CUT_OVER_STARTED_AT = "cut-over-started-at";
+    /** Present after a cut-over was canceled, because a node of the source may return with its fence. */
+    static final String CUT_OVER_CANCELED_AT = "cut-over-canceled-at";
 
     static final String WRITE_COUNTERS = "write-counters";
     static final String COMPARED_AT = "compared-at";
