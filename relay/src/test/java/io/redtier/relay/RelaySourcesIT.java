@@ -57,6 +57,26 @@ class RelaySourcesIT extends RelayFixture {
     }
 
     @Test
+    void leavesAFormerPrimaryThatStillRunsWhenTheServiceLeadsToItsSuccessor() throws IOException {
+        Server primary = redis();
+        primary.run("DEBUG POPULATE 1000");
+        Server replica = redis("replicaof " + primary.host + " " + Server.PORT);
+        await().until(() -> replica.info("master_link_status").equals("up"));
+        try (Forwarder service = new Forwarder(primary)) {
+            source = new Source("Standalone", List.of(service.address()), null, null, null, null);
+            startRelay();
+            Server follower = follower(PORT);
+            awaitInSync(0, primary, follower);
+
+            replica.run("REPLICAOF NO ONE");
+            service.leadTo(replica);
+            replica.run("SET after-the-failover 1");
+
+            awaitInSync(0, replica, follower);
+        }
+    }
+
+    @Test
     void followsAClusterFailoverAndStopsWhenSlotsMove() throws IOException {
         Server first = redis("cluster-enabled yes");
         Server second = redis("cluster-enabled yes");

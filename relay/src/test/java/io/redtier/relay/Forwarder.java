@@ -1,0 +1,54 @@
+package io.redtier.relay;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+/** Stands in for a Kubernetes Service: new connections go to the current backend, and open connections stay as they are. */
+final class Forwarder implements AutoCloseable {
+    private final String host = Server.loopbackAddress();
+    private final ServerSocket listener;
+    private volatile Server backend;
+
+    Forwarder(Server first) throws IOException {
+        backend = first;
+        listener = new ServerSocket(Server.PORT, 50, InetAddress.getByName(host));
+        new Thread(this::accept).start();
+    }
+
+    String address() {
+        return host + ":" + Server.PORT;
+    }
+
+    void leadTo(Server next) {
+        backend = next;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = listener.accept();
+                Socket server = new Socket(backend.host, Server.PORT);
+                new Thread(() -> copy(client, server)).start();
+                new Thread(() -> copy(server, client)).start();
+            }
+        } catch (IOException e) {
+            // The test has ended.
+        }
+    }
+
+    private static void copy(Socket from, Socket to) {
+        try (from;
+                to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException e) {
+            // The other direction has closed both sockets.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}
