@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,7 +43,10 @@ public class TopologyMetrics {
         of.uncovered.set(uncoveredSlots(now));
         int successors = of.unplanned.count(cluster.getStatus(), now, terminating, at);
         of.source.update(now);
-        of.failovers.increment(Following.hasCopy(cluster) ? 0 : successors);
+        boolean promotion = Following.status(cluster)
+                .filter(source -> source.getPhase() != SourcePhase.Promoted)
+                .isPresent();
+        of.failovers.increment(promotion ? 0 : successors);
         of.showPods(now.getNodes().stream()
                 .collect(Collectors.toMap(NodeStatus::getPod, node -> Boolean.TRUE.equals(node.getReady()))));
     }
