@@ -8,6 +8,7 @@ import io.redtier.operator.rediscluster.plan.PodSentences;
 import io.redtier.operator.rediscluster.plan.SourceCopy;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MeetAll;
@@ -55,6 +56,9 @@ public final class CopyPlanner {
         }
         boolean takesOver = !steps.isEmpty();
         meet().ifPresent(steps::add);
+        if (promoting) {
+            shards.stream().filter(CopiedShard::promoted).forEach(shard -> attachReplicas(shard, steps));
+        }
         if (!takesOver) {
             shards.stream().filter(shard -> !shard.promoted()).forEach(shard -> replacePods(shard, steps, problems));
             steps.addAll(forgets());
@@ -153,6 +157,16 @@ public final class CopyPlanner {
                             + " may lack data. Make the source or the other pods of this shard reachable",
                     List.of(approval)));
         }
+    }
+
+    /** Valkey does not follow a new primary that it met only moments ago, because it does not know its shard ID yet. */
+    private void attachReplicas(CopiedShard shard, List<Step> steps) {
+        follower(shard).ifPresent(primary -> shard.pods().stream()
+                .filter(node -> node.primaryId().equals(SourceLayout.placeholder(shard.number())))
+                .filter(node -> node.entryOf(primary.id())
+                        .filter(ClusterNodesEntry::primary)
+                        .isPresent())
+                .forEach(node -> steps.add(new Attach(node, primary, "the Redis node still replicates the source"))));
     }
 
     private static String promotionReason(CopiedShard shard) {

@@ -108,8 +108,7 @@ class PlaceholdersIT {
         source.setPhase(SourcePhase.Promoting);
         executor.execute(promotion.get(0), credentials);
         reconcileUntil(seen -> assertThat(seen.copy().orElseThrow().promoted()).isTrue());
-        patiently().untilAsserted(() -> assertThat(
-                        observe().ownership().orElseThrow().shards())
+        reconcileUntil(seen -> assertThat(seen.ownership().orElseThrow().shards())
                 .hasSize(2)
                 .allSatisfy(shard -> {
                     assertThat(shard.slots()).hasToString(SLOTS.get(shard.number()));

@@ -116,11 +116,11 @@ class CopyPlannerTest {
         pods.get(0).owner = true;
         pods.get(3).offset++;
 
-        assertThat(steps(true)).containsExactly("Takeover by shop-3");
+        assertThat(steps(true)).containsExactly("Takeover by shop-3", "Replicate shop-2 from shop-0");
         assertThat(planner().copy().promoted()).isFalse();
 
         pods.get(3).owner = true;
-        assertThat(steps(true)).isEmpty();
+        assertThat(steps(true)).containsExactly("Replicate shop-2 from shop-0", "Replicate shop-1 from shop-3");
         assertThat(planner().copy().promoted()).isTrue();
     }
 
@@ -139,11 +139,11 @@ class CopyPlannerTest {
         pods.get(3).linkDownMillis = 1000;
 
         Plan plan = planner().plan(true);
-        assertThat(plan.steps()).isEmpty();
+        assertThat(describe(plan.steps())).containsExactly("Replicate shop-2 from shop-0");
 
         String approval = plan.problems().get(0).approvals().get(0).id();
         spec = new ShardsSpec(2, 1, 5000, false, false, approval);
-        assertThat(steps(true)).containsExactly("Takeover by shop-3");
+        assertThat(steps(true)).startsWith("Takeover by shop-3");
     }
 
     @Test
