@@ -67,9 +67,7 @@ final class ShardedEvents {
 
     static List<NewEvent> between(RedisClusterStatus before, RedisClusterStatus now) {
         List<NewEvent> all = new ArrayList<>();
-        if (ClusterConditions.isForming(before)
-                && !ClusterConditions.isForming(now)
-                && !sizes(now).isEmpty()) {
+        if (ClusterConditions.isForming(before) && !ClusterConditions.isForming(now) && now.getSource() == null) {
             all.add(normal(
                     "FormedCluster",
                     pods(now, ShardedEvents::isOwner).size() + " primaries own all " + Slots.COUNT + " slots"));
