@@ -2,12 +2,14 @@ package io.redtier.operator.rediscluster.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.MetricsTable;
 import io.redtier.operator.usage.UsageMetricsTest;
 import java.time.Instant;
@@ -50,6 +52,14 @@ class ClusterMetricsTest {
         node.setPod("shop-0");
         RedisClusterStatus status = new RedisClusterStatus();
         status.setNodes(List.of(node));
+        status.setSource(new SourceStatus());
+        status.getSource().setLagSeconds(0L);
+        status.getSource().setLagBytes(0L);
+        status.setConditions(List.of(new ConditionBuilder()
+                .withType("SourceFenced")
+                .withStatus("True")
+                .withReason("WritesRejected")
+                .build()));
         new TopologyMetrics(prometheus).update(cluster("shop"), status, Set.of(), Instant.EPOCH);
 
         Map<String, Set<String>> listed = MetricsTable.labels("Operator");
