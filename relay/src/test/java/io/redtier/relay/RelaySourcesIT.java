@@ -77,6 +77,27 @@ class RelaySourcesIT extends RelayFixture {
     }
 
     @Test
+    void noticesThatTheSentinelsNameAnUnrelatedPrimaryWhileTheOldOneRuns() throws IOException {
+        Server old = redis();
+        old.run("DEBUG POPULATE 1000");
+        Server unrelated = redis();
+        unrelated.run("SET only-here 1");
+        Server sentinel = redis("sentinel monitor old " + old.host + " " + Server.PORT + " 1");
+        source = new Source("Sentinel", List.of(sentinel.address()), null, "old", null, null);
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, old, follower);
+
+        sentinel.run("SENTINEL REMOVE old");
+        sentinel.run("SENTINEL MONITOR old " + unrelated.host + " " + Server.PORT + " 1");
+
+        approved = List.of(awaitProblem(0, Reason.ResyncNeedsApproval).approval());
+        assertThat(follower.keys()).isEqualTo(1000);
+        applyConfig();
+        awaitInSync(0, unrelated, follower);
+    }
+
+    @Test
     void followsAClusterFailoverAndStopsWhenSlotsMove() throws IOException {
         Server first = redis("cluster-enabled yes");
         Server second = redis("cluster-enabled yes");

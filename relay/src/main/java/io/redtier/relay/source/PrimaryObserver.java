@@ -11,12 +11,17 @@ public final class PrimaryObserver implements AutoCloseable {
     /** While the primary answers, the directory is asked at every so many observations. */
     private static final int DIRECTORY_PERIOD = 4;
 
+    /** How many consecutive answers must name an unrelated primary, at least, before it replaces one that still runs. */
+    private static final int MIN_VOTES = 3;
+
     private final Connector connector;
     private final String slots;
     private final Directory directory;
     private Address primary;
     private RespConnection connection;
     private long observations;
+    private String rivalRunId = "";
+    private int votes;
 
     /**
      * Creates an observer, without connecting.
@@ -67,6 +72,7 @@ public final class PrimaryObserver implements AutoCloseable {
 
     /** A primary that is cut off from its sentinels or its cluster still reports that it is a primary. */
     private SourceState successorOr(SourceState current) {
+        int votesBefore = votes;
         try {
             Address named = directory.askNext();
             // The only address of a Standalone source can be that of a Service, which now leads to another server.
@@ -75,18 +81,39 @@ public final class PrimaryObserver implements AutoCloseable {
                     : moveTo(named, current);
         } catch (ProblemException e) {
             return current;
+        } finally {
+            if (votes == votesBefore) {
+                votes = 0; // Only consecutive answers count.
+            }
         }
     }
 
-    /** If the predecessor is not null, the candidate must have been promoted in its place. */
+    /**
+     * One server with an outdated view can name a former primary. If all servers keep naming another primary, the
+     * source's clients write to that one, and a copy of the old one would fall behind unnoticed.
+     */
+    private boolean replaces(SourceState candidate, SourceState predecessor) {
+        if (candidate.runId().equals(predecessor.runId())) {
+            return false;
+        }
+        if (candidate.previousId().equals(predecessor.replicationId())) {
+            return true;
+        }
+        votes = candidate.runId().equals(rivalRunId) ? votes + 1 : 1;
+        rivalRunId = candidate.runId();
+        return votes >= Math.max(MIN_VOTES, directory.size());
+    }
+
+    /** If the predecessor is not null, the candidate must have replaced it. */
     private SourceState moveTo(Address candidate, SourceState predecessor) throws ProblemException {
         RespConnection opened = connector.node(candidate);
         try {
             SourceState state = verify(candidate, opened);
-            if (predecessor != null && !state.previousId().equals(predecessor.replicationId())) {
+            if (predecessor != null && !replaces(state, predecessor)) {
                 return predecessor;
             }
             close();
+            votes = 0;
             primary = candidate;
             connection = opened;
             opened = null;
