@@ -26,9 +26,10 @@ replication() {
 }
 
 # How many replicas are connected, and whether all have what the primary had at the offset $1: "2 yes"; "?" when it does not say.
+# The link of a standby announces port 0. It cannot be promoted, so it does not count.
 progress() {
   replication | awk -F '[:,=]' -v offset="$1" '
-    /^slave[0-9]+:.*state=online/ { n++; for (i = 1; i < NF; i++) if ($i == "offset" && $(i + 1) + 0 < offset + 0) late = 1 }
+    /^slave[0-9]+:.*,port=[1-9].*state=online/ { n++; for (i = 1; i < NF; i++) if ($i == "offset" && $(i + 1) + 0 < offset + 0) late = 1 }
     END { print NR ? n + 0 " " (late ? "no" : "yes") : "?" }'
 }
 

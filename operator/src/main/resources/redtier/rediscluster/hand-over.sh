@@ -21,8 +21,9 @@ for attempt in 1 2 3 4 5; do
 done
 [ "$role" = master ] || exit 0
 owns_slots || exit 0 # nobody would elect a replica of it, and nobody misses it
+# The link of a standby announces port 0, and its address is not that of a Redis node.
 for replica in $(cli "$POD_IP" 6379 INFO replication | tr -d '\r' \
-  | sed -n 's/^slave[0-9]*:ip=\([^,]*\),.*state=online,.*/\1/p'); do
+  | sed -n 's/^slave[0-9]*:ip=\([^,]*\),port=[1-9].*state=online,.*/\1/p'); do
   log "asks the replica at $replica to take over"
   [ "$(act "$replica" 6379 CLUSTER FAILOVER)" = OK ] || continue
   for attempt in 1 2 3 4 5 6; do

@@ -63,7 +63,9 @@ record ServerInfo(Map<String, String> fields) {
                     .collect(Collectors.toMap(
                             part -> part.substring(0, part.indexOf('=')),
                             part -> part.substring(part.indexOf('=') + 1)));
-            replicas.add(replica.get("ip") + ":" + replica.get("port"));
+            if (!"0".equals(replica.get("port"))) { // A relay's link announces no port, and serves no clients.
+                replicas.add(replica.get("ip") + ":" + replica.get("port"));
+            }
         }
         return replicas;
     }

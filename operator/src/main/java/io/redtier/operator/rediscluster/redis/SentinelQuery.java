@@ -95,8 +95,10 @@ public record SentinelQuery(Info info, Optional<Watch> watch) {
                 && Long.parseLong(replica.getOrDefault("last-ok-ping-reply", "0")) < SILENT_MILLIS;
     }
 
+    /** Omits the links of a standby's relay, which announce port 0. A sentinel finds them again after every reset. */
     private static Stream<Map<String, String>> known(Response<Object> reply) {
-        return ((List<?>) reply.get()).stream().map(BuilderFactory.STRING_MAP::build);
+        return ((List<?>) reply.get())
+                .stream().map(BuilderFactory.STRING_MAP::build).filter(one -> !"0".equals(one.get("port")));
     }
 
     private static Set<String> addresses(Stream<Map<String, String>> known) {

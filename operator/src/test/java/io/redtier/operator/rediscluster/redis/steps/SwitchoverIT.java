@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,6 +21,8 @@ import io.redtier.operator.rediscluster.redis.MuteSentinel;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -155,13 +158,21 @@ class SwitchoverIT {
     }
 
     @Test
-    void aPrimaryThatIsToldToEndHandsOverFirst() throws Exception {
-        CompletableFuture<Long> written = write();
+    void aPrimaryThatIsToldToEndHandsOverFirstAndIgnoresAStalledStandby() throws Exception {
+        CompletableFuture<Long> written;
+        try (Socket standby = new Socket(pods.ip("shop-0"), 6379)) {
+            attachWithoutPort(standby);
+            assertThat(view().sentinels().get(2).watch().orElseThrow().replicas())
+                    .as("any other address would make the operator reset the sentinel")
+                    .containsExactlyInAnyOrder(pods.ip("shop-1"), pods.ip("shop-2"));
+            written = write();
 
-        assertThat(pods.run("shop-0", "hand-over-sentinel.sh"))
-                .as(pods.log("shop-0"))
-                .isZero();
+            assertThat(pods.run("shop-0", "hand-over-sentinel.sh"))
+                    .as(pods.log("shop-0"))
+                    .isZero();
+        }
 
+        assertThat(pods.log("shop-0")).doesNotContain("stays the primary");
         assertNothingIsLost(written);
         assertThat(pods.run("shop-0", "hand-over-sentinel.sh"))
                 .as("a replica has nothing to hand over")
@@ -220,6 +231,22 @@ class SwitchoverIT {
         Stream.concat(SENTINELS.stream(), DATA.stream().skip(1)).forEach(pods::kill);
 
         assertThat(handOver).as(pods.log("shop-0")).succeedsWithin(Duration.ofSeconds(10));
+    }
+
+    /** Replicates like the relay of a standby that acknowledges nothing, and returns when the last sentinel lists it. */
+    private void attachWithoutPort(Socket link) throws IOException {
+        link.getOutputStream().write(("AUTH '" + LocalPods.PASSWORD + "'\r\n").getBytes(UTF_8));
+        assertThat(link.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("+OK\r\n");
+        link.getOutputStream().write("PSYNC ? -1\r\n".getBytes(UTF_8));
+        try (Jedis primary = connections.redis(pods.ip("shop-0"), credentials);
+                Jedis sentinel = connections.sentinel(pods.ip("shop-sentinel-2"), credentials)) {
+            await("the link is online").atMost(PATIENCE).until(() -> primary.info("replication")
+                    .contains("port=0,state=online"));
+            sentinel.sentinelReset("shop"); // Otherwise it asks for the replicas only every 10 s.
+            await("the sentinel lists the link")
+                    .atMost(PATIENCE)
+                    .until(() -> sentinel.sentinelReplicas("shop").size() == 3);
+        }
     }
 
     private static Switchover switchover(ClusterView view, SentinelView sentinel) {
