@@ -8,8 +8,7 @@ class ServerInfoTest {
 
     @Test
     void theLinkOfARelayIsNotListedAsAReplica() {
-        ServerInfo info = ServerInfo.parse(
-                """
+        ServerInfo info = ServerInfo.parse("""
                 role:master
                 slave0:ip=10.0.0.7,port=0,state=online,offset=14,lag=0
                 slave1:ip=10.0.0.8,port=6379,state=online,offset=14,lag=0
