@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -94,11 +95,28 @@ final class SourceMoves {
             if (copy != null
                     && copy.source() != null
                     && copy.source().promoted()
-                    && needsAlias(copy.source().id(), entries, inputs)) {
+                    && needsAlias(copy.source().id(), entries, inputs)
+                    && hasMoved(copy.source().id().text(), name, entries, inputs.published())) {
                 aliases.putIfAbsent(copy.source().id().text(), copy.entry());
             }
         }
         return aliases;
+    }
+
+    /**
+     * Returns whether entries have moved from the source to this copy. A RedisCluster remembers its source's name, which a
+     * later ExternalRedis may use for another server.
+     */
+    private static boolean hasMoved(String source, String copy, PolicyPart entries, PolicyDocument published) {
+        PolicyPart before = entriesOf(published);
+        PolicyPart onSource = before.without(before.notOn(Set.of(source)));
+        PolicyPart moved = entries.without(entries.without(onSource));
+        return moved.clusters().contains(copy)
+                || copy.equals(published.clusterAliases().get(source));
+    }
+
+    private static PolicyPart entriesOf(PolicyDocument document) {
+        return new PolicyPart(document.caches(), document.locks(), document.queues(), document.limits());
     }
 
     /** An alias stays until the first policy change after the ExternalRedis was deleted, so that no instance misses it. */
@@ -111,7 +129,6 @@ final class SourceMoves {
         }
         return !published.clusterAliases().containsKey(source.text())
                 || inputs.clusters().containsKey(source)
-                || entries.equals(
-                        new PolicyPart(published.caches(), published.locks(), published.queues(), published.limits()));
+                || entries.equals(entriesOf(published));
     }
 }

@@ -132,6 +132,26 @@ class SourceMovesTest {
                 .containsExactly("redis.example.com:6379");
     }
 
+    @Test
+    void anEarlierCopyWhoseSourceHadTheSameNameGetsNoAlias() {
+        Policy earlier = policy("read", "{name: an-earlier-copy}", CACHE);
+        Resolution onSource = both("Following")
+                .copy("an-earlier-copy", "legacy", "Promoted")
+                .with(earlier)
+                .with(policy("pay", SOURCE, LOCK))
+                .resolve();
+
+        Resolution moved = both("Promoted")
+                .copy("an-earlier-copy", "legacy", "Promoted")
+                .with(earlier)
+                .with(policy("pay", COPY, LOCK))
+                .published(onSource)
+                .resolve();
+
+        assertAccepted(moved, "shop/read");
+        assertThat(document(moved).clusterAliases()).isEqualTo(ALIAS);
+    }
+
     private static Resolution moveAll(Given given, Resolution published) {
         return given.with(policy("pay", COPY, LOCK))
                 .with(policy("read", COPY, CACHE))
