@@ -64,7 +64,7 @@ public final class FollowStep {
         this.clock = clock;
         this.checks = new SourceChecks(memory, migration, clock);
         this.relays = new Relays(memory, images, limits);
-        this.promotion = new PromotionStep(migration, execution, clock);
+        this.promotion = new PromotionStep(memory, migration, execution, clock);
         this.promoted = new PromotedStep(memory, migration, relays, clock);
     }
 

@@ -11,6 +11,8 @@ import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.migration.CutOverProgress;
 import io.redtier.operator.migration.Migration;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SourceCopy;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -30,6 +32,8 @@ final class PromotionStep {
     private final Migration migration;
     private final PlanExecution execution;
     private final Clock clock;
+    /** Set while no commit of this or an earlier operator can still be applied, so that a fence may be lifted. */
+    private final Slot<Boolean> noCommitPending;
 
     /** @param condition the condition {@code Promoted}; empty if no promotion is requested */
     record Outcome(Optional<StatusCondition> condition, Optional<Duration> retryAfter) {
@@ -39,7 +43,8 @@ final class PromotionStep {
         }
     }
 
-    PromotionStep(Migration migration, PlanExecution execution, Clock clock) {
+    PromotionStep(ClusterMemory memory, Migration migration, PlanExecution execution, Clock clock) {
+        this.noCommitPending = memory.slot();
         this.migration = migration;
         this.execution = execution;
         this.clock = clock;
@@ -58,6 +63,13 @@ final class PromotionStep {
             ClusterCredentials credentials,
             RecordStore records,
             SourceStatus status) {
+        String uid = cluster.getMetadata().getUid();
+        if (noCommitPending.get(uid) == null) {
+            if (records.get().has(SourceRecord.CUT_OVER_STARTED_AT)) {
+                records.invalidatePendingWrites();
+            }
+            noCommitPending.put(uid, true);
+        }
         Promotion promotion = cluster.getSpec().getSource().getPromote();
         if (promotion == null) {
             status.setComparedAt(null);
@@ -88,10 +100,13 @@ final class PromotionStep {
                 external,
                 copy.followers(),
                 credentials,
-                counters -> records.put(records.get()
-                        .with(SourceRecord.PROMOTED_AT, now())
-                        .with(SourceRecord.PROMOTION, promotion.name())
-                        .with(SourceRecord.WRITE_COUNTERS, counters.isEmpty() ? null : counters)),
+                counters -> {
+                    noCommitPending.remove(uid);
+                    records.put(records.get()
+                            .with(SourceRecord.PROMOTED_AT, now())
+                            .with(SourceRecord.PROMOTION, promotion.name())
+                            .with(SourceRecord.WRITE_COUNTERS, counters.isEmpty() ? null : counters));
+                },
                 () -> promote(cluster, copy, credentials));
         status.setComparedAt(progress.comparedAt().map(CopyProgress::seconds).orElse(null));
         if (progress.condition().truth() == Truth.TRUE) {

@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.Following;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Reads and writes the {@link SourceRecord} of one RedisCluster during one reconciliation. Not thread-safe. */
 public final class RecordStore {
@@ -25,10 +26,19 @@ public final class RecordStore {
                 .filter(map -> map.getMetadata().getName().equals(name))
                 .filter(map -> map.getData().containsKey(SourceRecord.COMPLETED_AT))
                 .findFirst()
-                .or(() -> Optional.ofNullable(client.configMaps()
-                        .inNamespace(cluster.getMetadata().getNamespace())
-                        .withName(name)
-                        .get()));
+                .or(this::read);
+    }
+
+    private Optional<ConfigMap> read() {
+        return Optional.ofNullable(client.configMaps()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withName(ClusterNames.sourceRecord(cluster))
+                .get());
+    }
+
+    /** Changes the version of the ConfigMap, so that a write that the API server has not applied yet will conflict. */
+    void invalidatePendingWrites() {
+        put(get().with(SourceRecord.ATTEMPT, UUID.randomUUID().toString()));
     }
 
     SourceRecord get() {

@@ -30,6 +30,9 @@ record SourceRecord(Map<String, String> entries) {
     /** Present after a cut-over was canceled, because a node of the source may return with its fence. */
     static final String CUT_OVER_CANCELED_AT = "cut-over-canceled-at";
 
+    /** A random value, which only serves to change the ConfigMap. */
+    static final String ATTEMPT = "attempt";
+
     static final String WRITE_COUNTERS = "write-counters";
     static final String COMPARED_AT = "compared-at";
     static final String PAUSE_MILLIS = "write-pause-millis";
