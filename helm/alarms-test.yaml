@@ -168,6 +168,8 @@ tests:
       # A full resynchronization of three minutes.
       - {series: 'redtier_rediscluster_source_lag_seconds{namespace="good", name="standby"}', values: '1x16 60+60x3 1x39'}
       - {series: 'redtier_rediscluster_source_writable{namespace="bad", name="shop"}', values: '0x19 1x40'}
+      - {series: 'redtier_rediscluster_source_unchecked{namespace="bad", name="shop"}', values: '0x3 1x56'}
+      - {series: 'redtier_rediscluster_source_unchecked{namespace="good", name="shop"}', values: '0x15 1x5 0x39'}
       - {series: 'redtier_rediscluster_source_writable{namespace="good", name="shop"}', values: '0x60'}
     promql_expr_test:
       - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 16m, exp_samples: []}
@@ -175,6 +177,7 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="RedisSourceLagHigh", namespace="bad", rediscluster="standby"}', value: 1}
+          - {labels: '{alertname="RedisSourceUnchecked", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisSourceWritable", namespace="bad", rediscluster="shop"}', value: 1}
 
   - name: a namespace exceeds its budget twice

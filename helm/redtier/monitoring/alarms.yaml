@@ -189,8 +189,16 @@ groups:
         labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
         annotations:
           summary: The source of a promoted RedisCluster accepts writes again
-          description: The source of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} has lost its write fence or received writes since the promotion. These writes do not reach the RedisCluster.
+          description: The source of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} accepts or has received writes since the promotion. These writes do not reach the RedisCluster.
           runbook_url: docs/runbooks.md#redissourcewritable
+      - alert: RedisSourceUnchecked
+        expr: redtier_rediscluster_source_unchecked > 0
+        for: 15m
+        labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: The source of a promoted RedisCluster cannot be checked for writes
+          description: The operator cannot tell whether the source of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} accepts writes. If the source is retired, remove spec.source.
+          runbook_url: docs/runbooks.md#redissourceunchecked
   - name: redtier
     rules:
       - alert: RedtierPolicyNotEnforced

@@ -43,15 +43,16 @@ final class ForcedPromotion {
         }
         target.commit("");
         target.promote();
-        String loss = emptied.isEmpty() ? "" : String.join(", ", emptied) + " lost the whole copy in a restart, and ";
-        if (!reloaded.isEmpty()) {
-            loss += String.join(", ", reloaded) + " lost any unsaved data in a restart, and ";
+        // The time comes first, because a long message is shortened in the middle.
+        StringBuilder message = new StringBuilder("promoted by force with " + keys + " keys; writes after "
+                + (status.getLastInSyncAt() == null ? status.getStartedAt() : status.getLastInSyncAt())
+                + " may be lost");
+        if (!emptied.isEmpty()) {
+            message.append("; ").append(String.join(", ", emptied)).append(" lost the whole copy in a restart");
         }
-        return StatusCondition.isTrue(
-                CutOverProgress.TYPE,
-                "Forced",
-                "promoted by force with " + keys + " keys; " + loss + "writes that the source acknowledged after "
-                        + (status.getLastInSyncAt() == null ? status.getStartedAt() : status.getLastInSyncAt())
-                        + " may be lost. The source is not fenced, so keep clients away from it");
+        if (!reloaded.isEmpty()) {
+            message.append("; ").append(String.join(", ", reloaded)).append(" lost any unsaved data in a restart");
+        }
+        return StatusCondition.isTrue(CutOverProgress.TYPE, "Forced", message + ". Keep clients away from the source");
     }
 }

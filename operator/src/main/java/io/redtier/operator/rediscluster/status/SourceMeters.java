@@ -1,8 +1,10 @@
 package io.redtier.operator.rediscluster.status;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.migration.Migration;
@@ -26,7 +28,11 @@ final class SourceMeters {
     private final Series writable = new Series(
             "redtier.rediscluster.source.writable",
             null,
-            "1 if the source has received writes or lost its fence since the promotion, otherwise 0");
+            "1 if the source unexpectedly accepts or has received writes after the promotion, otherwise 0");
+    private final Series unchecked = new Series(
+            "redtier.rediscluster.source.unchecked",
+            null,
+            "1 if the operator cannot check the source for writes after the promotion, otherwise 0");
 
     SourceMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -38,12 +44,18 @@ final class SourceMeters {
                 Optional.ofNullable(status.getSource()).filter(source -> source.getPromotedAt() == null);
         lagSeconds.set(following.map(SourceStatus::getLagSeconds));
         lagBytes.set(following.map(SourceStatus::getLagBytes));
-        writable.set(Conditions.find(status.getConditions(), FollowReport.FENCED)
-                .map(fenced -> Migration.SOURCE_WRITABLE.contains(fenced.getReason()) ? 1L : 0L));
+        Optional<Condition> fenced = Conditions.find(status.getConditions(), FollowReport.FENCED);
+        // After WritesStopped, the user has vouched for a source without a fence. After Force, it was thought gone.
+        boolean forced = status.getSource() != null && status.getSource().getPromotion() == Promotion.Force;
+        writable.set(fenced.map(condition -> Migration.SOURCE_WRITABLE.contains(condition.getReason())
+                        || (forced && "False".equals(condition.getStatus()))
+                ? 1L
+                : 0L));
+        unchecked.set(fenced.map(condition -> "Unknown".equals(condition.getStatus()) ? 1L : 0L));
     }
 
     synchronized void remove() {
-        List.of(lagSeconds, lagBytes, writable).forEach(series -> series.set(Optional.empty()));
+        List.of(lagSeconds, lagBytes, writable, unchecked).forEach(series -> series.set(Optional.empty()));
     }
 
     private final class Series {

@@ -27,9 +27,16 @@ class SourceMetersTest {
                         "redtier_rediscluster_source_lag_seconds{name=\"shop\",} 7.0",
                         "redtier_rediscluster_source_unapplied_bytes{name=\"shop\",} 9.0");
         assertThat(series(promoted.replace("REASON", "NotFenced")))
-                .containsExactly("redtier_rediscluster_source_writable{name=\"shop\",} 0.0");
+                .contains("redtier_rediscluster_source_writable{name=\"shop\",} 0.0");
         assertThat(series(promoted.replace("REASON", "SourceWritten")))
-                .containsExactly("redtier_rediscluster_source_writable{name=\"shop\",} 1.0");
+                .contains("redtier_rediscluster_source_writable{name=\"shop\",} 1.0");
+        assertThat(series(promoted.replace("REASON", "NotFenced, status: 'False'")
+                        .replace("lagSeconds: 1", "promotion: Force")))
+                .contains("redtier_rediscluster_source_writable{name=\"shop\",} 1.0");
+        assertThat(series(promoted.replace("REASON", "SourceUnreachable, status: Unknown")))
+                .containsExactlyInAnyOrder(
+                        "redtier_rediscluster_source_unchecked{name=\"shop\",} 1.0",
+                        "redtier_rediscluster_source_writable{name=\"shop\",} 0.0");
 
         meters.remove();
         assertThat(registry.getMeters()).isEmpty();
