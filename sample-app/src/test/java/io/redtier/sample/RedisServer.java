@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -12,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** A real redis-server on a free port of the loopback interface; ends with {@link #close} or with this process. */
@@ -22,6 +25,9 @@ public final class RedisServer implements AutoCloseable {
 
     private static final int LAST_PORT = 32_767;
     private static final byte[] PING = ("AUTH " + PASSWORD + "\r\nPING\r\n").getBytes(StandardCharsets.UTF_8);
+
+    /** The UDP port of the same number keeps tests in other JVMs away from the port of a stopped server. */
+    private static final List<DatagramSocket> RESERVATIONS = new CopyOnWriteArrayList<>();
 
     private final int port;
     private final Path folder;
@@ -48,6 +54,7 @@ public final class RedisServer implements AutoCloseable {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT + 1);
             try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
                 return probe.getLocalPort();
             } catch (BindException e) {
                 // Another's: the next one.

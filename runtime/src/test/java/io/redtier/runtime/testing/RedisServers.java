@@ -4,16 +4,12 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
@@ -26,10 +22,6 @@ public final class RedisServers implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final int PATIENCE_MILLIS = 20_000;
-    /** The system gives ports from 32768 on to clients: one of these could take the port of a server that is down. */
-    private static final int FIRST_PORT = 10_000;
-
-    private static final int LAST_PORT = 32_767;
     private static final int BUS_OFFSET = 10_000;
 
     private final Path directory;
@@ -94,12 +86,12 @@ public final class RedisServers implements AutoCloseable {
     }
 
     public Server primary() {
-        return redis(freePort(), List.of());
+        return redis(ReservedPorts.next(), List.of());
     }
 
     /** A primary of another program that speaks Redis' protocol, such as one of {@link #others}. */
     public Server primaryOf(String program) {
-        return redis(program, freePort(), List.of());
+        return redis(program, ReservedPorts.next(), List.of());
     }
 
     /** The programs of servers that dev/demo/lib/servers.sh has fetched: Valkey 8.0, or all with {@code -Dversions=all}. */
@@ -123,7 +115,8 @@ public final class RedisServers implements AutoCloseable {
     }
 
     public Server replicaOf(Server primary) {
-        Server replica = redis(freePort(), List.of("--replicaof", LOOPBACK, Integer.toString(primary.port())));
+        Server replica =
+                redis(ReservedPorts.next(), List.of("--replicaof", LOOPBACK, Integer.toString(primary.port())));
         awaitInSync(replica);
         return replica;
     }
@@ -138,10 +131,10 @@ public final class RedisServers implements AutoCloseable {
 
     /** A node of a Redis Cluster that knows no other yet. */
     public Server clusterNode() {
-        int port = freePort();
+        int port = ReservedPorts.next();
         // The others are told one port, and take the one 10 000 above it for the bus.
-        while (!isFree(port + BUS_OFFSET)) {
-            port = freePort();
+        while (!ReservedPorts.reserve(port + BUS_OFFSET)) {
+            port = ReservedPorts.next();
         }
         List<String> options = new ArrayList<>(List.of("--cluster-enabled", "yes", "--cluster-node-timeout", "2000"));
         options.addAll(List.of("--cluster-require-full-coverage", "no"));
@@ -182,7 +175,7 @@ public final class RedisServers implements AutoCloseable {
     }
 
     private Server sentinel(String name, Server primary) {
-        int port = freePort();
+        int port = ReservedPorts.next();
         Path config = directory.resolve("sentinel-" + port + ".conf");
         try {
             Files.writeString(
@@ -230,28 +223,6 @@ public final class RedisServers implements AutoCloseable {
                     }
                 });
         return server;
-    }
-
-    private static int freePort() {
-        int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT + 1);
-        while (!isFree(port)) {
-            // Another's: the next one.
-            port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT + 1);
-        }
-        return port;
-    }
-
-    private static boolean isFree(int port) {
-        if (port > LAST_PORT) {
-            return false;
-        }
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(LOOPBACK))) {
-            return socket.isBound();
-        } catch (BindException e) {
-            return false;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void killAll() {
