@@ -12,7 +12,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
-import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RestoreSpec;
 import io.redtier.crds.rediscluster.RestoredStatus;
@@ -42,8 +41,8 @@ public final class RestoreReconciler {
     public static final String TYPE = "Restored";
 
     private static final String UNUSABLE = "BackupUnusable";
-    private static final String UNREADABLE = "BackupUnreadable";
-    private static final String OTHER_MODE = "OtherMode";
+    static final String UNREADABLE = "BackupUnreadable";
+    static final String OTHER_MODE = "OtherMode";
     private static final String BLOCKED = "Blocked";
     private static final String NOT_RESTORED = "NotRestored";
 
@@ -66,7 +65,7 @@ public final class RestoreReconciler {
      */
     public record Restored(Optional<StatusCondition> condition, RestoredStatus status) {}
 
-    private record Source(BackupDestination destination, String path) {}
+    record Source(BackupDestination destination, String path) {}
 
     public Restored apply(RedisCluster cluster, ClusterState state, Context<RedisCluster> context) {
         RestoredStatus before = Restoration.status(cluster).orElse(null);
@@ -186,7 +185,7 @@ public final class RestoreReconciler {
                     before);
         }
         if (before == null) {
-            Restored inspected = inspect(cluster, source, pods, rdbBytes > 0);
+            Restored inspected = RestoreInspection.inspect(cluster, source, pods, rdbBytes > 0);
             if (inspected.status() != null) {
                 RdbRestore.inspection(pods)
                         .flatMap(summary -> RdbRestore.accepted(cluster, summary))
@@ -208,56 +207,6 @@ public final class RestoreReconciler {
                                 "Loading",
                                 "the pods are loading " + before.getKeys() + " keys from " + before.getPath()))),
                 before);
-    }
-
-    /** Before any pod gets it. */
-    private static Restored inspect(RedisCluster cluster, Source source, PodWords pods, boolean isPlain) {
-        Optional<String> words = RdbRestore.inspection(pods);
-        Optional<BackupSummary> summary = words.flatMap(BackupSummary::parse);
-        if (summary.isEmpty()) {
-            return new Restored(
-                    Optional.of(words.or(pods::obstacle)
-                            .map(why -> RdbRestore.failure(why)
-                                    .orElseGet(() ->
-                                            isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically")))
-                            .orElseGet(() -> isFalse(
-                                    TYPE,
-                                    "Reading",
-                                    (isPlain
-                                                    ? "a temporary Redis server is checking the RDB files of "
-                                                    : "inspecting the backup ")
-                                            + source.path()))),
-                    null);
-        }
-        Optional<StatusCondition> problem = problem(cluster, summary.get(), isPlain);
-        if (problem.isPresent()) {
-            return new Restored(problem, null);
-        }
-        RestoredStatus found = new RestoredStatus();
-        found.setPath(source.path());
-        found.setShards(summary.get().shards());
-        found.setKeys(summary.get().keys());
-        found.setExceedsMemory(RestoreCapacity.exceedsMemory(cluster, summary.get()) ? Boolean.TRUE : null);
-        return new Restored(
-                Optional.of(isFalse(TYPE, "Loading", "the pods are loading " + found.getKeys() + " keys")), found);
-    }
-
-    private static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup, boolean isPlain) {
-        boolean isSharded = cluster.getSpec().getMode() == Mode.Cluster;
-        if (isSharded != (backup.mode() == Mode.Cluster)) {
-            return Optional.of(isFalse(
-                    TYPE,
-                    OTHER_MODE,
-                    "the backup was taken in " + backup.mode() + " mode and cannot be restored in "
-                            + cluster.getSpec().getMode()
-                            + " mode; delete this RedisCluster, and create it with mode: " + backup.mode()));
-        }
-        String context =
-                isPlain && isSharded && backup.shards() < cluster.getSpec().getShards()
-                        ? "one Redis node loads a whole RDB file before rebalancing, so "
-                        : "";
-        return RestoreCapacity.problem(cluster, backup)
-                .map(why -> isFalse(TYPE, RestoreCapacity.TOO_LARGE, context + why));
     }
 
     /** @throws IllegalStateException with what is wrong, and what to do */

@@ -22,7 +22,7 @@ import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.sizing.MemoryCondition;
-import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
+import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;

@@ -11,8 +11,8 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
-import io.redtier.operator.rediscluster.status.StatusReport.StatusContext;
 import java.util.List;
 import java.util.Optional;
 

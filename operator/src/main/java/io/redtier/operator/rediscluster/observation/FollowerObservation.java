@@ -26,7 +26,7 @@ final class FollowerObservation {
         boolean hasPrimary = view.nodes().stream().anyMatch(NodeView::isPrimary);
         if (promoting && (hasPrimary || planner.follower().isEmpty())) {
             // A missing follower may have taken writes already. The ordinary planner waits for such a node.
-            return ClusterObservation.withPrimary(cluster, view, dataReplicas)
+            return PrimaryObservation.withPrimary(cluster, view, dataReplicas)
                     .with(new SourceCopy(List.of(), List.of(), hasPrimary));
         }
         List<String> shortcomings = planner.shortcomings();

@@ -1,0 +1,87 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.ReplicationGroup;
+import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Switchover;
+import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.operator.rediscluster.sentinel.Planner;
+import io.redtier.operator.rediscluster.sentinel.ScaleIn;
+import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
+import io.redtier.operator.rediscluster.sentinel.TopologyHealth;
+import io.redtier.operator.rediscluster.sentinel.TopologySpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Builds the observation of a RedisCluster that has a single primary. Stateless. */
+final class PrimaryObservation {
+
+    private PrimaryObservation() {}
+
+    static ClusterObservation withPrimary(RedisCluster cluster, ClusterView view, int dataReplicas) {
+        TopologySpec spec = ClusterSpec.topology(cluster);
+        Plan plan = ScaleIn.relocateFirst(Planner.plan(view, spec), view, spec);
+        ScaleIn scaleIn = new ScaleIn(view, spec, plan.primary(), dataReplicas);
+        List<ReplicationGroup> groups = scaleIn.primary().stream()
+                .map(primary -> replicationGroup(primary, scaleIn))
+                .toList();
+        if (plan.steps().isEmpty() && plan.problems().isEmpty() && scaleIn.primaryGoes()) {
+            List<Step> handover = groups.stream()
+                    .flatMap(group -> group.handover().apply("scale-in removes the primary's pod").stream())
+                    .toList();
+            plan = new Plan(plan.primary(), handover, plan.problems());
+        }
+        List<String> shortcomings = new ArrayList<>(TopologyHealth.shortcomings(view, spec, plan.primary()));
+        SentinelQuorum quorum = SentinelQuorum.of(view, spec, plan.primary());
+        quorum.problem().ifPresent(shortcomings::add);
+        boolean resizing = shortcomings.isEmpty() && scaleIn.describe().isPresent();
+        scaleIn.describe().ifPresent(shortcomings::add);
+        return new ClusterObservation(
+                view.nodes(),
+                plan,
+                shortcomings,
+                shortcomings.isEmpty(),
+                Optional.empty(),
+                resizing,
+                scaleIn.podsNeeded(),
+                scaleIn.barred(),
+                view.watches().anyMatch(Watch::failingOver),
+                groups,
+                view.livingSentinels().map(SentinelView::ip).toList(),
+                quorum,
+                DataAtRisk.of(cluster, view.nodes()),
+                List.of(),
+                Optional.empty());
+    }
+
+    /** The sentinels choose the replica, so all candidates have to be close behind. */
+    private static ReplicationGroup replicationGroup(NodeView primary, ScaleIn scaleIn) {
+        ClusterView view = scaleIn.view();
+        List<NodeView> replicas = scaleIn.failoverCandidates();
+        Set<String> addresses = replicas.stream().map(NodeView::ip).collect(Collectors.toSet());
+        boolean calm = view.watches().allMatch(Watch::isCalm)
+                && replicas.stream().allMatch(replica -> replica.isCloseBehind(primary));
+        Optional<SentinelView> sentinel = view.livingSentinels()
+                .filter(one -> calm && one.watches(primary.ip()))
+                .filter(one -> one.watch()
+                        .map(Watch::candidates)
+                        .filter(all -> !all.isEmpty() && addresses.containsAll(all))
+                        .isPresent())
+                .findFirst();
+        return new ReplicationGroup(
+                primary.pod(),
+                view.nodes().stream()
+                        .filter(node -> node.isInSyncWith(primary))
+                        .map(NodeView::pod)
+                        .toList(),
+                reason -> sentinel.map(one -> new Switchover(primary, replicas, one, reason)));
+    }
+}
