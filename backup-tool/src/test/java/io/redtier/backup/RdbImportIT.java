@@ -1,26 +1,26 @@
 package io.redtier.backup;
 
+import static io.redtier.backup.RestorePod.MAPPER;
+import static io.redtier.backup.RestorePod.PATIENCE;
+import static io.redtier.backup.RestorePod.address;
+import static io.redtier.backup.RestorePod.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,10 +37,6 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** The containers of a restore pod, with the operator's script and RDB files that real servers wrote. */
 class RdbImportIT {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Path SCRIPTS =
-            Path.of("../operator/src/main/resources/redtier/rediscluster").toAbsolutePath();
     private static final Path SERVERS = Path.of(
                     System.getenv().getOrDefault("REDTIER_STATE", "../.redtier"), "tools/servers")
             .toAbsolutePath();
@@ -56,7 +52,7 @@ class RdbImportIT {
     Path pod;
 
     private Path volume;
-    private String host;
+    private RestorePod containers;
     private final Map<String, String> environment = new HashMap<>();
 
     @BeforeAll
@@ -77,6 +73,7 @@ class RdbImportIT {
         volume = Files.createDirectories(pod.resolve("volume/in"));
         Files.createDirectories(pod.resolve("run"));
         Files.createDirectories(pod.resolve("data"));
+        containers = new RestorePod(pod, volume, environment);
         source.select(0);
         source.flushAll();
     }
@@ -87,40 +84,43 @@ class RdbImportIT {
         save("export-0002.rdb", slot -> false);
         save("export-0003.rdb", slot -> slot / 100 % 2 == 1);
 
-        JsonNode summary = MAPPER.readTree(inspect("Cluster", "in/export"));
+        JsonNode summary = MAPPER.readTree(containers.inspect("Cluster", "in/export"));
 
         assertThat(summary.path("keys").asInt()).isEqualTo(KEYS);
         assertThat(summary.path("shards").asInt()).isEqualTo(2);
         assertThat(summary.path("usedMemory").asLong()).isPositive();
-        CompletableFuture<Integer> server = start("restore", "Cluster", "in/export", 1);
+        CompletableFuture<Integer> server = containers.start("restore", "Cluster", "in/export", 1);
         for (int shard = 0; shard < 2; shard++) {
-            BitSet owned = SlotLayoutTest.slots(cli("-n", "" + shard, "SLOTS").strip());
+            BitSet owned = SlotLayoutTest.slots(
+                    containers.cli("-n", "" + shard, "SLOTS").strip());
             int parity = shard;
             assertThat(keys(slot -> slot / 100 % 2 == parity))
                     .allMatch(key -> owned.get(JedisClusterCRC16.getSlot(key)));
         }
-        assertThat(fetch(1)).isEqualTo(Files.readAllBytes(volume.resolve("export-0003.rdb")));
+        assertThat(containers.fetch(1)).isEqualTo(Files.readAllBytes(volume.resolve("export-0003.rdb")));
 
         byte[] changed = Files.readAllBytes(volume.resolve("export-0001.rdb"));
         changed[changed.length / 2] ^= 1;
         Files.write(volume.resolve("export-0001.rdb"), changed);
-        assertThat(fetch(0).length).isLessThan(changed.length);
-        assertThat(result(server)).startsWith("export-0001.rdb changed during the restore");
+        assertThat(containers.fetch(0).length).isLessThan(changed.length);
+        assertThat(containers.result(server)).startsWith("export-0001.rdb changed during the restore");
 
         environment.put("REDTIER_FINGERPRINT", "of-other-files");
-        assertThat(result(start("restore", "Cluster", "in/export", 1)))
+        assertThat(containers.result(containers.start("restore", "Cluster", "in/export", 1)))
                 .startsWith("the RDB files in in/export changed");
     }
 
     @Test
     void aMissingShardAndOverlappingFilesAreRejected() throws Exception {
         save("a.rdb", slot -> slot < 10_000);
-        assertThat(inspect("Cluster", "in")).matches("no RDB file in in has keys in slots \\d+-16383; add the file.*");
-        assertThat(inspect("Cluster", "in/a.rdb")).contains("\"shards\":1");
+        assertThat(containers.inspect("Cluster", "in"))
+                .matches("no RDB file in in has keys in slots \\d+-16383; add the file.*");
+        assertThat(containers.inspect("Cluster", "in/a.rdb")).contains("\"shards\":1");
 
         save("b.rdb", slot -> slot >= 9_900);
-        assertThat(inspect("Cluster", "in")).startsWith("a.rdb and b.rdb both have keys in slot 99");
-        assertThat(inspect("Sentinel", "in")).startsWith("OtherMode: in has 2 RDB files, but Sentinel mode loads one");
+        assertThat(containers.inspect("Cluster", "in")).startsWith("a.rdb and b.rdb both have keys in slot 99");
+        assertThat(containers.inspect("Sentinel", "in"))
+                .startsWith("OtherMode: in has 2 RDB files, but Sentinel mode loads one");
     }
 
     /** A node that loads the file as an append-only file would claim that slot. */
@@ -131,7 +131,7 @@ class RdbImportIT {
         source.set("{lasting}expired", "value", SetParams.setParams().px(1));
         save("dump.rdb");
 
-        assertThat(inspect("Cluster", "in")).contains("\"keys\":2,");
+        assertThat(containers.inspect("Cluster", "in")).contains("\"keys\":2,");
     }
 
     @Test
@@ -141,10 +141,10 @@ class RdbImportIT {
         source.set("key", "value");
         save("dump.rdb");
 
-        assertThat(inspect("Cluster", "in")).startsWith("OtherMode: dump.rdb uses a database other than 0");
-        assertThat(inspect("Standalone", "in")).contains("set spec.config.databases");
+        assertThat(containers.inspect("Cluster", "in")).startsWith("OtherMode: dump.rdb uses a database other than 0");
+        assertThat(containers.inspect("Standalone", "in")).contains("set spec.config.databases");
         environment.put("REDIS_DIRECTIVES", "databases 21");
-        assertThat(inspect("Standalone", "in")).contains("\"keys\":2,");
+        assertThat(containers.inspect("Standalone", "in")).contains("\"keys\":2,");
     }
 
     @Test
@@ -155,20 +155,22 @@ class RdbImportIT {
         flipped[new String(whole, StandardCharsets.ISO_8859_1).indexOf("value")] ^= 1;
 
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
-        assertThat(inspect("Cluster", "in")).startsWith("dump.rdb is truncated").contains("Short read");
+        assertThat(containers.inspect("Cluster", "in"))
+                .startsWith("dump.rdb is truncated")
+                .contains("Short read");
         Files.write(file, flipped);
-        assertThat(inspect("Sentinel", "in"))
+        assertThat(containers.inspect("Sentinel", "in"))
                 .startsWith("dump.rdb is truncated, corrupt")
                 .contains("checksum");
         Files.write(file, whole);
         Files.write(file, whole, StandardOpenOption.APPEND);
-        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb has more data after its snapshot");
+        assertThat(containers.inspect("Sentinel", "in")).startsWith("dump.rdb has more data after its snapshot");
         Files.write(file, new byte[0]);
-        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb is empty");
+        assertThat(containers.inspect("Sentinel", "in")).startsWith("dump.rdb is empty");
         Files.write(file, new byte[] {0x1f, (byte) 0x8b, 8});
-        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb is compressed with gzip");
+        assertThat(containers.inspect("Sentinel", "in")).startsWith("dump.rdb is compressed with gzip");
         Files.writeString(file, "<Error>AccessDenied</Error>");
-        assertThat(inspect("Sentinel", "in")).startsWith("dump.rdb is not an RDB file");
+        assertThat(containers.inspect("Sentinel", "in")).startsWith("dump.rdb is not an RDB file");
     }
 
     @Test
@@ -178,11 +180,11 @@ class RdbImportIT {
             jedis.set("key", "value");
             jedis.save();
         }
-        assertThat(inspect("Standalone", "in")).contains("\"keys\":1,");
+        assertThat(containers.inspect("Standalone", "in")).contains("\"keys\":1,");
 
         byte[] whole = Files.readAllBytes(volume.resolve("dump.rdb"));
         Files.write(volume.resolve("dump.rdb"), Arrays.copyOf(whole, whole.length - 3));
-        assertThat(inspect("Standalone", "in")).startsWith("dump.rdb is truncated");
+        assertThat(containers.inspect("Standalone", "in")).startsWith("dump.rdb is truncated");
     }
 
     @Test
@@ -194,21 +196,21 @@ class RdbImportIT {
                 .start()
                 .waitFor();
         byte[] written = Files.readAllBytes(file);
-        assertThat(inspect("Sentinel", "in/dump.rdb")).contains("\"keys\":1,");
+        assertThat(containers.inspect("Sentinel", "in/dump.rdb")).contains("\"keys\":1,");
 
-        CompletableFuture<Integer> server = start("restore", "Sentinel", "in/dump.rdb", 1);
+        CompletableFuture<Integer> server = containers.start("restore", "Sentinel", "in/dump.rdb", 1);
 
-        assertThat(cli("SLOTS").strip()).isEqualTo("none");
-        assertThat(fetch(0)).isEqualTo(Arrays.copyOf(written, written.length - 40));
-        cli("FAILED", "stop");
-        assertThat(result(server)).isEqualTo("stop");
+        assertThat(containers.cli("SLOTS").strip()).isEqualTo("none");
+        assertThat(containers.fetch(0)).isEqualTo(Arrays.copyOf(written, written.length - 40));
+        containers.cli("FAILED", "stop");
+        assertThat(containers.result(server)).isEqualTo("stop");
     }
 
     @Test
     void aPodWithoutRoomForTheFilesAsksForIt() throws Exception {
         long bytes = Files.size(save("dump.rdb"));
 
-        assertThat(result(start("inspect-backup", "Sentinel", "in", 0)))
+        assertThat(containers.result(containers.start("inspect-backup", "Sentinel", "in", 0)))
                 .startsWith("found RDB files of up to " + bytes + " bytes");
     }
 
@@ -230,11 +232,11 @@ class RdbImportIT {
                 "CLUSTER ADDSLOTSRANGE 0 16383",
                 "HSET hash field value");
 
-        assertThat(inspect("Sentinel", "in"))
+        assertThat(containers.inspect("Sentinel", "in"))
                 .startsWith("dump.rdb has an RDB format that this server cannot read; set spec.version");
         environment.put("PATH", path);
-        assertThat(inspect("Cluster", "in")).contains("\"keys\":1,");
-        assertThat(inspect("Sentinel", "in")).contains("\"keys\":1,");
+        assertThat(containers.inspect("Cluster", "in")).contains("\"keys\":1,");
+        assertThat(containers.inspect("Sentinel", "in")).contains("\"keys\":1,");
     }
 
     @Test
@@ -249,9 +251,9 @@ class RdbImportIT {
                 "PING",
                 "FT.SUGADD words hello 1");
 
-        assertThat(inspect("Sentinel", "in")).contains("data of the module type trietype0; set spec.image");
+        assertThat(containers.inspect("Sentinel", "in")).contains("data of the module type trietype0; set spec.image");
         environment.put("REDTIER_MODULES", modules.toString());
-        assertThat(inspect("Sentinel", "in")).contains("\"keys\":1,");
+        assertThat(containers.inspect("Sentinel", "in")).contains("\"keys\":1,");
     }
 
     /** Writes dump.rdb with the server on {@code path}. The last command is repeated until it returns 1. */
@@ -296,102 +298,5 @@ class RdbImportIT {
     private Path save(String name) throws IOException {
         source.save();
         return Files.copy(shared.resolve("dump.rdb"), volume.resolve(name));
-    }
-
-    /** Runs both init containers, and returns the termination message. */
-    private String inspect(String mode, String path) throws Exception {
-        CompletableFuture<Integer> status = start("inspect-backup", mode, path, Long.MAX_VALUE);
-        ProcessBuilder builder = new ProcessBuilder(
-                        "sh", SCRIPTS.resolve("check-rdb.sh").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(pod.resolve("check.log").toFile());
-        builder.environment().putAll(environment);
-        builder.environment()
-                .putAll(Map.of(
-                        "REDTIER_CONFIG",
-                        SCRIPTS.toString(),
-                        "REDTIER_DATA",
-                        pod.resolve("data").toString(),
-                        "REDTIER_BIND",
-                        host,
-                        "STORE",
-                        host,
-                        "MODE",
-                        mode,
-                        "CLUSTER_UID",
-                        "cluster",
-                        "POD_UID",
-                        "pod"));
-        Process script = builder.start();
-        try {
-            return result(status);
-        } finally {
-            List<ProcessHandle> children = script.descendants().toList();
-            script.destroyForcibly().waitFor();
-            children.forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    /** Starts a container of the tool, and returns when it listens or has exited. */
-    private CompletableFuture<Integer> start(String command, String mode, String path, long rdbBytes)
-            throws IOException {
-        host = address();
-        environment.putAll(Map.of(
-                BackupConfig.VARIABLE,
-                MAPPER.writeValueAsString(Map.of(
-                        "destination",
-                        Map.of("folder", volume.getParent().toString()),
-                        "path",
-                        path,
-                        "mode",
-                        mode,
-                        "rdbBytes",
-                        rdbBytes)),
-                "REDTIER_RESULT",
-                pod.resolve("result").toString(),
-                "REDTIER_FILES",
-                pod.resolve("none").toString(),
-                "REDTIER_RUN",
-                pod.resolve("run").toString(),
-                "REDTIER_LISTEN_HOST",
-                host));
-        Map<String, String> copy = Map.copyOf(environment);
-        CompletableFuture<Integer> status =
-                CompletableFuture.supplyAsync(() -> Backup.run(command, copy), work -> new Thread(work).start());
-        await().atMost(PATIENCE).until(() -> {
-            if (!status.isDone()) {
-                return cli("SHARDS").matches("\\d+\\s*");
-            }
-            return true;
-        });
-        return status;
-    }
-
-    private static String address() {
-        ThreadLocalRandom random = ThreadLocalRandom.current();
-        return "127.202." + random.nextInt(1, 250) + "." + random.nextInt(1, 250);
-    }
-
-    private String result(CompletableFuture<Integer> status) throws Exception {
-        int exit = status.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        String message = Files.readString(pod.resolve("result"));
-        assertThat(exit).as(message).isEqualTo(message.startsWith("{") ? 0 : 1);
-        return message;
-    }
-
-    private byte[] fetch(int shard) throws IOException {
-        Path file = Files.createTempFile(pod, "shard", ".rdb");
-        cli("-n", "" + shard, "--rdb", file.toString());
-        return Files.readAllBytes(file);
-    }
-
-    private String cli(String... arguments) throws IOException {
-        return output(Stream.concat(Stream.of("redis-cli", "-h", host), Stream.of(arguments))
-                .toArray(String[]::new));
-    }
-
-    private static String output(String... command) throws IOException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -1,17 +1,13 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.operator.policy.MoveToCopyObjects.NAMESPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.externalredis.ExternalRedis;
-import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
-import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Queue;
@@ -43,7 +39,6 @@ import redis.clients.jedis.Jedis;
 @ExtendWith(PolicyWorldExtension.class)
 class MoveToCopyMockTest {
 
-    private static final String NAMESPACE = "move-to-copy";
     private static final String SOURCE = "{kind: ExternalRedis, name: legacy}";
     private static final String COPY = "{name: copy}";
     private static final String DOCUMENT_KEY = KeySchema.policyKey(new Workload(NAMESPACE, "Deployment", "catalog"));
@@ -53,10 +48,12 @@ class MoveToCopyMockTest {
 
     private final PolicyWorld world;
     private final KubernetesClient client;
+    private final MoveToCopyObjects objects;
 
     MoveToCopyMockTest(PolicyWorld world) {
         this.world = world;
         this.client = world.client();
+        this.objects = new MoveToCopyObjects(world);
     }
 
     @Test
@@ -66,9 +63,9 @@ class MoveToCopyMockTest {
                 Jedis onSource = source.connect();
                 Jedis onCopy = copy.connect()) {
             onCopy.replicaof(source.host(), 6379);
-            createObjects(source, copy);
-            cachePolicy(SOURCE);
-            limitPolicy(SOURCE);
+            objects.createObjects(source, copy);
+            objects.cachePolicy(SOURCE);
+            objects.limitPolicy(SOURCE);
             world.eventually("both policies are published", () -> assertThat(onSource.get(DOCUMENT_KEY))
                     .contains("\"mails\"", "\"exports\""));
             mount(copy);
@@ -83,7 +80,7 @@ class MoveToCopyMockTest {
 
                 requestTheMove();
                 assertThat(app.health().clusters()).containsOnlyKeys(NAMESPACE + "/externalredis.legacy");
-                assertThat(pod().get().getMetadata().getAnnotations()).isEmpty();
+                assertThat(objects.pod().get().getMetadata().getAnnotations()).isEmpty();
 
                 onSource.configSet("min-replicas-to-write", "1000");
                 world.eventually("the offsets are equal", () -> assertThat(offset(onCopy))
@@ -92,10 +89,10 @@ class MoveToCopyMockTest {
                 String lastOnSource = onSource.get(DOCUMENT_KEY);
                 // The running job ends while neither Redis accepts its result.
                 work.mayFinish.countDown();
-                phase(SourcePhase.Promoted);
+                objects.phase(SourcePhase.Promoted);
 
                 world.eventually("the pod is annotated", () -> assertThat(
-                                pod().get().getMetadata().getAnnotations())
+                                objects.pod().get().getMetadata().getAnnotations())
                         .containsKey("redtier.io/policies-refreshed-at"));
                 mount(copy);
                 world.condition(NAMESPACE, "data", "Enforced", "Enforced");
@@ -134,10 +131,10 @@ class MoveToCopyMockTest {
         assertThat(world.condition(NAMESPACE, "other", "Accepted", "Conflicted"))
                 .contains("which is already using it");
 
-        cachePolicy(COPY);
+        objects.cachePolicy(COPY);
         assertThat(world.condition(NAMESPACE, "data", "Accepted", "SourceStillInUse"))
                 .contains("RateLimitPolicy " + NAMESPACE + "/limits still uses ExternalRedis");
-        limitPolicy(COPY);
+        objects.limitPolicy(COPY);
         assertThat(world.condition(NAMESPACE, "data", "Accepted", "WaitingForPromotion"))
                 .contains("kubectl redtier promote copy");
         assertThat(world.condition(NAMESPACE, "data", "Enforced", "WaitingForPromotion"))
@@ -207,114 +204,6 @@ class MoveToCopyMockTest {
                 .filter(line -> line.startsWith("master_repl_offset:"))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private void createObjects(RedisProcess source, RedisProcess copy) {
-        world.objects().namespace(NAMESPACE, "");
-        world.objects().deployment(NAMESPACE, "catalog");
-        apply("""
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: catalog-0, labels: {app: x}}
-                spec: {containers: [{name: app, image: none}]}
-                """);
-        apply("""
-                apiVersion: v1
-                kind: Secret
-                metadata: {name: login, labels: {redtier.io/use: allowed}}
-                stringData: {password: "%s"}
-                """.formatted(PolicyWorld.PASSWORD));
-        apply("""
-                apiVersion: redtier.io/v1alpha1
-                kind: ExternalRedis
-                metadata: {name: legacy}
-                spec: {mode: Standalone, endpoints: [{host: %s}], auth: {secretRef: {name: login}}}
-                """.formatted(source.host()));
-        client.resources(ExternalRedis.class)
-                .inNamespace(NAMESPACE)
-                .withName("legacy")
-                .editStatus(external -> {
-                    external.setStatus(
-                            Serialization.unmarshal("""
-                            server: Redis 7.0.15
-                            evictionPolicy: noeviction
-                            appendOnly: true
-                            workloadLogins: Own
-                            nodes: [{address: "%s:6379", role: Primary}]
-                            conditions:
-                            - {type: Ready, status: "True", reason: Serving, message: ok, lastTransitionTime: "2026-01-01T00:00:00Z"}
-                            """.formatted(source.host()), ExternalRedisStatus.class));
-                    return external;
-                });
-        apply("""
-                apiVersion: redtier.io/v1alpha1
-                kind: RedisCluster
-                metadata: {name: copy}
-                spec:
-                  mode: Standalone
-                  version: "7.0"
-                  memory: {maxMemory: 64Mi, policy: noeviction}
-                  persistence: {mode: AppendOnly, size: 1Gi}
-                  source: {externalRedis: legacy}
-                """);
-        world.objects().secret(NAMESPACE, "copy");
-        world.objects().primary(NAMESPACE, "copy", copy.host());
-        phase(SourcePhase.Following);
-    }
-
-    private void phase(SourcePhase phase) {
-        SourceStatus status = new SourceStatus();
-        status.setExternalRedis("legacy");
-        status.setPhase(phase);
-        client.resources(RedisCluster.class)
-                .inNamespace(NAMESPACE)
-                .withName("copy")
-                .editStatus(cluster -> {
-                    cluster.getStatus().setSource(status);
-                    return cluster;
-                });
-    }
-
-    private void cachePolicy(String clusterRef) {
-        apply("""
-                apiVersion: redtier.io/v1alpha1
-                kind: CachePolicy
-                metadata: {name: data}
-                spec:
-                  clusterRef: %s
-                  targetRefs: [{kind: Deployment, name: catalog}]
-                  keyPrefix: "catalog:"
-                  caches:
-                    products: {ttl: 1h}
-                    views: {strategy: WriteBehind, ttl: 1h, writeBehind: {flushInterval: 100ms}}
-                  locks: {import: {lease: 5m, fencing: true}}
-                  queues: {mails: {workers: 1, visibilityTimeout: 5m}}
-                """.formatted(clusterRef));
-    }
-
-    private void limitPolicy(String clusterRef) {
-        apply("""
-                apiVersion: redtier.io/v1alpha1
-                kind: RateLimitPolicy
-                metadata: {name: limits}
-                spec:
-                  clusterRef: %s
-                  targetRefs: [{kind: Deployment, name: catalog}]
-                  limits:
-                    exports: {algorithm: FixedWindow, rate: {limit: 3, window: 1h}, key: [{from: Principal}]}
-                """.formatted(clusterRef));
-    }
-
-    private void apply(String yaml) {
-        client.resource(yaml)
-                .inNamespace(NAMESPACE)
-                .fieldManager("kubectl")
-                .forceConflicts()
-                .serverSideApply();
-    }
-
-    private Resource<Pod> pod() {
-        return client.pods().inNamespace(NAMESPACE).withName("catalog-0");
     }
 
     /** Writes the Secret and the ConfigMap to files. The copy's address replaces the name of its Service. */

@@ -45,7 +45,7 @@ public final class LargeResponses {
         origin.createContext("/cached/tenth-", exchange -> answer(exchange, MEGABYTES / 10));
         origin.createContext("/cached/full-", exchange -> answer(exchange, MEGABYTES));
         origin.start();
-        PolicyDocument document = SidecarBenchmark.document(redis);
+        PolicyDocument document = SidecarPolicies.document(redis);
         try (Servers servers = new Servers(folder, jar)) {
             Server app = new Server(
                     origin.getAddress().getPort(), ProcessHandle.current().pid());

@@ -54,7 +54,7 @@ final class LimitModeContests {
         Map<String, LimitEntry> limits =
                 Map.of(EXACT, limit(EXACT), RESERVED, limit(RESERVED).withReservation(new LimitEntry.Reservation(5)));
         Server bareServer = servers.sidecar("modes-bare", app, null);
-        Server server = servers.sidecar("modes", app, SidecarBenchmark.document(redis, limits));
+        Server server = servers.sidecar("modes", app, SidecarPolicies.document(redis, limits));
         try (HttpConnections bare = new HttpConnections(bareServer.port(), "", 1);
                 HttpConnections sidecar = new HttpConnections(server.port(), "", 1);
                 HttpConnections other = nginx == null ? null : new HttpConnections(nginx.port(), "", 1)) {

@@ -47,11 +47,11 @@ final class TokenContests {
                 "claims",
                         limit("claims", new KeyPart(KeyPart.Source.Claim, "sub"))
                                 .withJwt(jwt));
-        this.sidecar = servers.sidecar("tokens", app, SidecarBenchmark.document(redis, limits));
+        this.sidecar = servers.sidecar("tokens", app, SidecarPolicies.document(redis, limits));
     }
 
     private static LimitEntry limit(String name, KeyPart key) {
-        return SidecarBenchmark.limit(name, key, new LimitEntry.When(List.of("/" + name), List.of()));
+        return SidecarPolicies.limit(name, key, new LimitEntry.When(List.of("/" + name), List.of()));
     }
 
     /** Both limits get the same requests, with a user header and a token. Only the path differs. */
