@@ -61,9 +61,14 @@ is_being_replaced() {
   echo "$answers" | awk '$1 == "voter" { voters++; if ($2 > owners) owners = $2 } END { exit !(voters * 2 > owners) }'
 }
 
+# Asks again before a wait ends without a promotion, because one late answer looks like a missing voter or replica.
+is_still_being_replaced() {
+  [ -e "$run/waiting" ] && ! is_replaced && is_being_replaced
+}
+
 wait_for_failover() {
   since=$(date +%s)
-  while is_being_replaced; do
+  while is_being_replaced || is_still_being_replaced; do
     if [ $(($(date +%s) - since)) -ge "$GATE_SECONDS" ]; then
       log "nobody was promoted in $GATE_SECONDS s"
       break

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,8 +137,15 @@ class ShardGateIT {
         pods.kill("shop-0");
         pods.restartContainer("shop-0");
         until("it waits", () -> pods.log("shop-0").contains("waiting for the others to promote it"));
+        // A voter misses one round of questions, as on a busy Kubernetes node.
+        pods.signal("shop-1", "STOP");
+        CompletableFuture.delayedExecutor(3200, TimeUnit.MILLISECONDS).execute(() -> pods.signal("shop-1", "CONT"));
         until("the replica leads", () -> !node(REPLICA).slots().isEmpty());
-        until("it follows the replica", () -> isInSync("shop-0"));
+        try {
+            until("it follows the replica", () -> isInSync("shop-0"));
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(pods.log("shop-0") + pods.log(REPLICA), e);
+        }
 
         assertThat(keys(REPLICA)).isEqualTo(1);
         assertThat(keys("shop-0")).isEqualTo(1);
