@@ -15,7 +15,7 @@
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
     <unit.forks>3</unit.forks>
     <!-- One for each suite. -->
-    <it.forks>5</it.forks>
+    <it.forks>6</it.forks>
   </properties>
 
   <dependencies>

@@ -12,7 +12,7 @@
 
   <properties>
     <!-- All other modules wait for these tests. -->
-    <it.forks>4</it.forks>
+    <it.forks>5</it.forks>
   </properties>
 
   <dependencies>

@@ -7,11 +7,11 @@ import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** What has no operator: its parts against real Redis. See {@link ChaosSuite}. */
+/** The first half, by name, of the tests of the operator's parts against real Redis. See {@link ChaosSuite}. */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
-@IncludeClassNamePatterns(".*IT")
+@IncludeClassNamePatterns(".*\\.[A-R][^.]*IT")
 @ExcludeTags(OperatorAToMSuite.TAG)
-class RedisSuite {}
+class RedisAToRSuite {}

@@ -1,0 +1,17 @@
+package io.redtier.operator;
+
+import org.junit.platform.suite.api.ExcludeEngines;
+import org.junit.platform.suite.api.ExcludePackages;
+import org.junit.platform.suite.api.ExcludeTags;
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
+import org.junit.platform.suite.api.SelectPackages;
+import org.junit.platform.suite.api.Suite;
+
+/** The other half of {@link RedisAToRSuite}. */
+@Suite
+@ExcludeEngines("archunit")
+@SelectPackages("io.redtier.operator")
+@ExcludePackages("io.redtier.operator.rediscluster.chaos")
+@IncludeClassNamePatterns(".*\\.[S-Z][^.]*IT")
+@ExcludeTags(OperatorAToMSuite.TAG)
+class RedisSToZSuite {}
