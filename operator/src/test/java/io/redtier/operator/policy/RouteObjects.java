@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.assertj.core.api.Assertions;
 import redis.clients.jedis.Jedis;
@@ -109,11 +110,14 @@ record RouteObjects(PolicyWorld world, String namespace) {
 
     /** Waits until the service's document in Redis passes the check, and returns the document. */
     PolicyDocument document(Consumer<PolicyDocument> check) {
+        AtomicReference<PolicyDocument> checked = new AtomicReference<>();
         world.eventually("the document of the rate limit service", () -> {
-            Assertions.assertThat(document()).isNotNull();
-            check.accept(document());
+            // One read per attempt, because the operator can replace or delete the document between two reads.
+            checked.set(document());
+            Assertions.assertThat(checked.get()).isNotNull();
+            check.accept(checked.get());
         });
-        return document();
+        return checked.get();
     }
 
     private PolicyDocument document() {
