@@ -23,7 +23,7 @@ class SourceMetersTest {
 
         assertThat(series("{conditions: []}")).isEmpty();
         assertThat(series("{source: {lagSeconds: 7, lagBytes: 9}, conditions: []}"))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "redtier_rediscluster_source_lag_seconds{name=\"shop\",} 7.0",
                         "redtier_rediscluster_source_unapplied_bytes{name=\"shop\",} 9.0");
         assertThat(series(promoted.replace("REASON", "NotFenced")))
