@@ -67,7 +67,7 @@ class ClusterFailoverIT {
                         assertThat(cache.get("product-" + caller, key -> "value")
                                         .value())
                                 .isEqualTo("value");
-                        // Leaves processor time to the nodes, which have to hold an election.
+                        // Leaves CPU time to the nodes, which have to hold an election.
                         LockSupport.parkNanos(5_000_000);
                     }
                     return caller;

@@ -25,7 +25,7 @@ final class RetryingWriter implements AutoCloseable {
 
     private static final Duration PATIENCE_OF_A_CALLER = Duration.ofSeconds(30);
 
-    /** Between two attempts. Without it, this thread and Redis use a whole processor. */
+    /** Between two attempts. Without it, this thread and Redis use a whole CPU. */
     private static final Duration PACE = Duration.ofMillis(1);
 
     /** So many that a loss shows, so few that they fit in memory however long it takes. */
