@@ -5,7 +5,7 @@ bench() {
     cluster) shift && bench_cluster "$@" ;;
     failover) shift && bench_rediscluster failover Failover "$@" ;;
     shards) shift && bench_rediscluster shards Shards "$@" ;;
-    backup) shift && bench_rediscluster backup Backup "$@" ;;
+    backup) shift && bench_backup "$@" ;;
     migration) shift && bench_migration "$@" ;;
     reaction) shift && bench_reaction "$@" ;;
     idle) shift && bench_idle "$@" ;;

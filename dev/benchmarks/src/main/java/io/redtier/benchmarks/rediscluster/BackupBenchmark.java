@@ -1,6 +1,6 @@
 package io.redtier.benchmarks.rediscluster;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.LongStream;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,14 +20,13 @@ import redis.clients.jedis.Jedis;
 
 /**
  * {@code ./redtier bench backup}: what a backup costs the clients of the primary, against a bare BGSAVE of the same replica; and how
- * fast a backup is restored, against {@code redis-cli --pipe} with the same keys.
+ * fast a backup is restored, against {@code redis-cli --pipe} with the same keys. The goal for the latency applies to the real
+ * cluster. The restore is measured on the embedded cluster, where the start of pods takes a constant time.
  */
 @Command(name = "backup-benchmark")
 public final class BackupBenchmark implements Callable<Integer> {
     private static final String NAMESPACE = "bench-backup";
     private static final int PORT = 6379;
-    private static final long PACE_NANOS = 1_000_000;
-    private static final int ROUNDS = 5;
     private static final int VALUE_BYTES = 100;
     private static final double MOST_SLOWER = 1.1;
     private static final double LEAST_SPEED = 0.7;
@@ -47,12 +44,13 @@ public final class BackupBenchmark implements Callable<Integer> {
     @Option(names = "--keys", defaultValue = "1000000")
     private int count;
 
-    private KubernetesClient client;
+    @Option(names = "--rounds", defaultValue = "4")
+    private int rounds;
 
-    /** Something that runs while latencies are measured. */
-    private interface Work {
-        void run() throws Exception;
-    }
+    @Option(names = "--assign-cpus", description = "The script of that name; only for the real cluster.")
+    private Path assignCpus;
+
+    private KubernetesClient client;
 
     public static void main(String[] arguments) {
         Figures.main(new BackupBenchmark(), arguments);
@@ -64,36 +62,112 @@ public final class BackupBenchmark implements Callable<Integer> {
         try (KubernetesClient opened =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             client = opened;
-            Started first = readyAfter("{" + SPEC + "}");
-            first.cluster().deleteAlone();
-            client.resource("""
-                            apiVersion: v1
-                            kind: PersistentVolumeClaim
-                            metadata: {name: backups, namespace: %s, labels: {redtier.io/use: allowed}}
-                            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 2Gi}}}
-                            """.formatted(NAMESPACE)).create();
-            Started filled = readyAfter("{" + SPEC + "}");
-            double empty = Math.min(first.seconds(), filled.seconds());
-            double pipe = pipe(filled.cluster());
-            compareLatencies(filled.cluster());
-            filled.cluster().deleteAlone();
-
-            Started restored = readyAfter("{" + SPEC + ", restoreFrom: {backup: round-" + ROUNDS + "}}");
-            try (Jedis primary = node(restored.cluster(), true)) {
-                if (primary.dbSize() != count) {
-                    throw new IllegalStateException(primary.dbSize() + " keys were restored");
-                }
+            if (assignCpus == null) {
+                measureOnEmbeddedCluster();
+            } else {
+                measureOnRealCluster();
             }
-            double restore = Math.max(LEAST_SECONDS, restored.seconds() - empty);
-            System.out.printf(
-                    "  %,d keys: redis-cli --pipe %.1f s; restored in %.1f s more than an empty one takes (%.1f s)%n",
-                    count, pipe, restore, empty);
-            figures.add(
-                    new Figure("restore / redis-cli --pipe, in keys a second", pipe / restore, "", LEAST_SPEED, true));
-            restored.cluster().delete();
         }
         figures.write();
         return 0;
+    }
+
+    /** The calling script deletes the namespace, and gives the machines their CPUs back. */
+    private void measureOnRealCluster() throws Exception {
+        TestCluster cluster = readyAfter("{" + SPEC + "}").cluster();
+        pipe(cluster);
+        LatencyProbe probe = new LatencyProbe(connector(cluster, true), count);
+        BackupLatency latency = warmedUp(cluster, probe);
+        String primaryNode = pod(cluster, true).getSpec().getNodeName();
+        System.out.printf(
+                "  Real cluster, %,d keys: the primary is on %s, the replica on %s, the backups on %s, the operator on %s%n",
+                count, primaryNode, pod(cluster, false).getSpec().getNodeName(), backupNode(), operatorNodes());
+        compare(latency, CpuLayout.SEPARATE, primaryNode);
+        latency.createClaim("next-to-primary", availableVolume(primaryNode));
+        compare(latency, CpuLayout.SHARED, primaryNode);
+        reportPriority(probe);
+    }
+
+    private void compare(BackupLatency latency, CpuLayout layout, String primaryNode) throws Exception {
+        System.out.println("  Backups, " + layout.description() + ":");
+        layout.apply(assignCpus, primaryNode);
+        double ratio = latency.compare(rounds, layout.primaryCpus());
+        figures.add(new Figure("p99, backup / BGSAVE, " + layout.description(), ratio, "", MOST_SLOWER));
+    }
+
+    /** The local volumes of the real cluster are named after their Kubernetes node. */
+    private String availableVolume(String node) {
+        return client.persistentVolumes().list().getItems().stream()
+                .filter(volume -> "Available".equals(volume.getStatus().getPhase()))
+                .map(volume -> volume.getMetadata().getName())
+                .filter(name -> name.startsWith(node + "-"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        node + " has no unused volume; restart the cluster with ./redtier cluster down --real"));
+    }
+
+    /** The volume is local, so all backups run on the Kubernetes node that the scheduler chose for the first one. */
+    private String backupNode() {
+        String volume = client.persistentVolumeClaims()
+                .inNamespace(NAMESPACE)
+                .withName("backups")
+                .get()
+                .getSpec()
+                .getVolumeName();
+        return volume.substring(0, volume.lastIndexOf('-'));
+    }
+
+    private String operatorNodes() {
+        return client
+                .pods()
+                .inAnyNamespace()
+                .withLabel("app.kubernetes.io/component", "operator")
+                .list()
+                .getItems()
+                .stream()
+                .map(pod -> pod.getSpec().getNodeName())
+                .distinct()
+                .collect(Collectors.joining(" and "));
+    }
+
+    private void measureOnEmbeddedCluster() throws Exception {
+        Started first = readyAfter("{" + SPEC + "}");
+        first.cluster().deleteAlone();
+        Started filled = readyAfter("{" + SPEC + "}");
+        double empty = Math.min(first.seconds(), filled.seconds());
+        double pipe = pipe(filled.cluster());
+        LatencyProbe probe = new LatencyProbe(connector(filled.cluster(), true), count);
+        BackupLatency latency = warmedUp(filled.cluster(), probe);
+        figures.add(Figure.reported("p99, backup / BGSAVE: embedded cluster", latency.compare(rounds, ""), ""));
+        reportPriority(probe);
+        filled.cluster().deleteAlone();
+
+        Started restored = readyAfter("{" + SPEC + ", restoreFrom: {backup: " + latency.lastBackup() + "}}");
+        try (Jedis primary = node(restored.cluster(), true)) {
+            if (primary.dbSize() != count) {
+                throw new IllegalStateException(primary.dbSize() + " keys were restored");
+            }
+        }
+        double restore = Math.max(LEAST_SECONDS, restored.seconds() - empty);
+        System.out.printf(
+                "  %,d keys: redis-cli --pipe %.1f s; restored in %.1f s more than an empty one takes (%.1f s)%n",
+                count, pipe, restore, empty);
+        figures.add(new Figure("restore / redis-cli --pipe, in keys a second", pipe / restore, "", LEAST_SPEED, true));
+        restored.cluster().delete();
+    }
+
+    private BackupLatency warmedUp(TestCluster cluster, LatencyProbe probe) throws Exception {
+        BackupLatency latency = new BackupLatency(client, NAMESPACE, probe, connector(cluster, false));
+        latency.createClaim("backups", "");
+        latency.warmUp();
+        return latency;
+    }
+
+    private static void reportPriority(LatencyProbe probe) {
+        if (!probe.hadRealTimePriority()) {
+            System.out.println(
+                    "  The client was denied real-time priority, so the latencies include its own waits for a CPU.");
+        }
     }
 
     /** @param seconds from kubectl apply until it was Ready */
@@ -106,16 +180,26 @@ public final class BackupBenchmark implements Callable<Integer> {
         return new Started(cluster, (System.nanoTime() - begin) / 1e9);
     }
 
-    private Jedis node(TestCluster cluster, boolean primary) {
+    private static Pod pod(TestCluster cluster, boolean primary) {
         String leader = cluster.leader();
-        String address = cluster.redisPods().stream()
+        return cluster.redisPods().stream()
                 .filter(pod -> pod.getMetadata().getName().equals(leader) == primary)
-                .map(pod -> pod.getStatus().getPodIP())
                 .findFirst()
                 .orElseThrow();
-        Jedis jedis = new Jedis(address, PORT, 60_000);
-        jedis.auth(cluster.password());
-        return jedis;
+    }
+
+    private static Supplier<Jedis> connector(TestCluster cluster, boolean primary) {
+        String address = pod(cluster, primary).getStatus().getPodIP();
+        String password = cluster.password();
+        return () -> {
+            Jedis jedis = new Jedis(address, PORT, 60_000);
+            jedis.auth(password);
+            return jedis;
+        };
+    }
+
+    private static Jedis node(TestCluster cluster, boolean primary) {
+        return connector(cluster, primary).get();
     }
 
     /** {@return for how long {@code redis-cli --pipe} writes all keys, in seconds} */
@@ -160,78 +244,5 @@ public final class BackupBenchmark implements Callable<Integer> {
                     .append("\r\n");
         }
         return all.toString().getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private void compareLatencies(TestCluster cluster) throws Exception {
-        double[] saving = new double[ROUNDS];
-        double[] backing = new double[ROUNDS];
-        for (int round = 0; round < ROUNDS; round++) {
-            String name = "round-" + (round + 1);
-            saving[round] = p99(cluster, () -> save(cluster));
-            backing[round] = p99(cluster, () -> backUp(name));
-            System.out.printf(
-                    "  %s: p99 of the primary %.2f ms with BGSAVE, %.2f ms with a backup%n",
-                    name, saving[round], backing[round]);
-        }
-        figures.add(new Figure(
-                "p99 of the primary: backup / BGSAVE of the replica, median of " + ROUNDS,
-                median(backing) / median(saving),
-                "",
-                MOST_SLOWER));
-    }
-
-    private static double median(double... values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
-    }
-
-    private void save(TestCluster cluster) throws Exception {
-        try (Jedis replica = node(cluster, false)) {
-            replica.bgsave();
-            TestCluster.await(
-                    "the snapshot is written", () -> replica.info("persistence").contains("rdb_bgsave_in_progress:0"));
-        }
-    }
-
-    private void backUp(String name) throws Exception {
-        client.resource("""
-                        apiVersion: redtier.io/v1alpha1
-                        kind: RedisBackup
-                        metadata: {name: %s, namespace: %s}
-                        spec: {clusterRef: {name: shop}, destination: {pvc: {claimName: backups}}}
-                        """.formatted(name, NAMESPACE)).create();
-        TestCluster.await("the backup is verified", () -> {
-            GenericKubernetesResource backup = client.genericKubernetesResources("redtier.io/v1alpha1", "RedisBackup")
-                    .inNamespace(NAMESPACE)
-                    .withName(name)
-                    .get();
-            return "Succeeded".equals(backup.get("status", "phase"));
-        });
-    }
-
-    /** {@return of a thousand requests a second until the work is done, in milliseconds} */
-    private double p99(TestCluster cluster, Work work) throws Exception {
-        LongStream.Builder nanos = LongStream.builder();
-        AtomicBoolean done = new AtomicBoolean();
-        Thread reader = new Thread(() -> {
-            try (Jedis primary = node(cluster, true)) {
-                for (int i = 0; !done.get(); i = (i + 7919) % count) {
-                    long begin = System.nanoTime();
-                    primary.get("order-" + i);
-                    nanos.add(System.nanoTime() - begin);
-                    LockSupport.parkNanos(PACE_NANOS);
-                }
-            }
-        });
-        reader.start();
-        try {
-            work.run();
-        } finally {
-            done.set(true);
-            reader.join();
-        }
-        long[] sorted = nanos.build().sorted().toArray();
-        return sorted[sorted.length * 99 / 100] / 1e6;
     }
 }
