@@ -543,7 +543,7 @@ spec:
                       rule: has(self.pvc) != has(self.s3)
                   resources:
                     description: 'CPU and memory of the container that stores a backup.
-                      Default: requests of 50m CPU and 128Mi, and a limit of 512Mi.
+                      Default: requests of 10m CPU and 128Mi, and a limit of 512Mi.
                       Defaults are adjusted to the LimitRanges and ResourceQuotas
                       of the namespace.'
                     properties:
@@ -660,7 +660,7 @@ spec:
                   verifyResources:
                     description: 'CPU and memory of the container that verifies a
                       backup by loading one shard at a time. Default: the resources
-                      of a Redis container.'
+                      of a Redis container, with a CPU request of 10m.'
                     properties:
                       limits:
                         description: Maximum resources that the container may use.

@@ -62,13 +62,13 @@ public class BackupSpec {
     private Boolean suspend;
 
     @JsonPropertyDescription(
-            "CPU and memory of the container that stores a backup. Default: requests of 50m CPU and 128Mi, and a limit of 512Mi."
+            "CPU and memory of the container that stores a backup. Default: requests of 10m CPU and 128Mi, and a limit of 512Mi."
                     + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements resources;
 
     @JsonPropertyDescription("CPU and memory of the container that verifies a backup by loading one shard at a time."
-            + " Default: the resources of a Redis container.")
+            + " Default: the resources of a Redis container, with a CPU request of 10m.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements verifyResources;
 }

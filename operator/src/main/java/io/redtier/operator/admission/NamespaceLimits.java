@@ -71,6 +71,11 @@ public record NamespaceLimits(List<LimitRange> ranges, List<ResourceQuota> quota
         return amounts(CONTAINER, LimitRangeItem::getMin, resource).max(Comparator.naturalOrder());
     }
 
+    /** Returns the least that the containers of a pod must request together. */
+    public Optional<BigDecimal> podMin(String resource) {
+        return amounts(POD, LimitRangeItem::getMin, resource).max(Comparator.naturalOrder());
+    }
+
     /** Returns the highest limit of a container. The maximum of a pod also bounds each of its containers. */
     Optional<BigDecimal> max(String resource) {
         return lowest(LimitRangeItem::getMax, resource);

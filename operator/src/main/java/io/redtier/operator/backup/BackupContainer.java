@@ -133,14 +133,24 @@ final class BackupContainer {
      * @param given the resources that the spec sets; may be null
      */
     Container container(String command, Map<String, Object> more, ResourceRequirements given) {
+        return container(command, more, given, FALLBACK);
+    }
+
+    /** Returns the same container with the low default CPU request of {@link BackupPriority}. */
+    Container backgroundContainer(String command, Map<String, Object> more, ResourceRequirements given) {
+        return container(command, more, given, BackupPriority.withLowCpuRequest(FALLBACK, limits));
+    }
+
+    private Container container(
+            String command, Map<String, Object> more, ResourceRequirements given, ResourceRequirements fallback) {
         ResourceRequirements resources = fit(
                 given == null
-                        ? new ResourceRequirementsBuilder(FALLBACK)
+                        ? new ResourceRequirementsBuilder(fallback)
                                 .removeFromLimits(Amounts.CPU)
                                 .build()
                         : given,
                 given,
-                FALLBACK);
+                fallback);
         Map<String, Object> configuration = new LinkedHashMap<>();
         configuration.put("destination", storage());
         configuration.putAll(more);

@@ -109,6 +109,7 @@ public final class BackupJob {
                         verify(tool.redis(), order.sources().size(), verifyResources(tool, cluster, limits)),
                         store(tool, cluster, order)))
                 .withRestartPolicy("Never")
+                .withAffinity(BackupPriority.awayFromPrimaries())
                 .endSpec()
                 .endTemplate()
                 .endSpec()
@@ -140,7 +141,7 @@ public final class BackupJob {
                         })
                         .toList());
         configuration.put("expired", order.expired());
-        return tool.container(
+        return tool.backgroundContainer(
                 CONTAINER,
                 configuration,
                 spec(cluster).map(BackupSpec::getResources).orElse(null));
@@ -172,12 +173,14 @@ public final class BackupJob {
     private static ResourceRequirements verifyResources(
             BackupContainer tool, RedisCluster cluster, NamespaceLimits limits) {
         Optional<ResourceRequirements> given = spec(cluster).map(BackupSpec::getVerifyResources);
-        ResourceRequirements base = given.orElse(tool.redis().getResources());
+        ResourceRequirements base = given.orElseGet(
+                () -> BackupPriority.withLowCpuRequest(tool.redis().getResources(), limits));
         return tool.fit(
                 NodeMemoryLimit.recentPeak(cluster)
                         .map(bytes -> withRoomFor(bytes, base))
                         .orElse(base),
-                given.orElse(cluster.getSpec().getResources()),
+                given.orElseGet(
+                        () -> BackupPriority.withoutCpuRequest(cluster.getSpec().getResources())),
                 DefaultRequests.fallback(cluster, limits));
     }
 
