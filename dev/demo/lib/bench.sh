@@ -187,10 +187,16 @@ bench_reaction() {
 }
 
 bench_idle() {
+  local options=()
+  while [ "${1:-}" = --clusters ] || [ "${1:-}" = --seconds ]; do
+    [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || usage_error "bench idle: $1 needs a number from 1 to 9999"
+    options+=("$1" "$2")
+    shift 2
+  done
   json_option "bench idle" "$@"
   ensure_tools
   ensure_redis_exporter
-  bench_inside rediscluster.IdleBenchmark
+  bench_inside rediscluster.IdleBenchmark "${options[@]}"
 }
 
 bench_policies() {

@@ -44,9 +44,10 @@ reply() {
   find_options "$host" "$port"
   if [ -s "$users/$user" ]; then
     read_line "$users/$user"
-    REDISCLI_AUTH=$line timeout 2 redis-cli $options --user "redtier-$user" --no-auth-warning -h "$host" -p "$port" "$@" || true
+    REDISCLI_AUTH=$line timeout "${reply_seconds:-2}" redis-cli $options --user "redtier-$user" --no-auth-warning \
+      -h "$host" -p "$port" "$@" || true
   else
-    REDISCLI_AUTH=$password timeout 2 redis-cli $options --no-auth-warning -h "$host" -p "$port" "$@" || true
+    REDISCLI_AUTH=$password timeout "${reply_seconds:-2}" redis-cli $options --no-auth-warning -h "$host" -p "$port" "$@" || true
   fi
 }
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Answers the kubelet, POSIX sh: probe.sh (live|ready) (redis|sentinel).
+# Answers the kubelet, POSIX sh: probe.sh (live|ready) (redis|sentinel) [infrequent].
 #  live:  the process gives a sign of life, whatever it is. Loading, saving, a script that does not end, too many clients or
 #         waiting for a failover is no reason to be killed, and neither is silence, before it has lasted: a large command, a
 #         slow disk or a machine without processor time end, and who is killed for them may lose all that it holds.
@@ -7,15 +7,23 @@
 #         it. In mode Cluster a primary owns slots, and the node sees most of the others. A sentinel knows who the primary is.
 #         One that has as many clients as it may have stays what it was: it serves these. An edited password reaches Redis and
 #         the mounted file at different times: the probe then asks as the default user, and if that fails too, nothing changes.
+#
+# A probe costs what the programs cost that it starts, and the kubelet's exec costs most. Pod templates of version 0.3.0 therefore
+# pass "infrequent" (see Probes.java): the kubelet checks readiness every 12 s and accepts the first failure, so this script
+# repeats a failed check itself. Older pods check every 3 or 5 s, and do not ask Redis again soon after it said that it serves.
 set -eu
-# Runs every few seconds in every pod, and costs what the programs cost that it starts: asks with one, reads with none, and
-# does not ask again so soon after Redis said that it serves.
 . "${0%/*}/common.sh"
+. "${0%/*}/connection.sh"
+
+component=$2
+infrequent=${3:-}
 
 served="$run/served" # when it last said so
 trusted=${REDTIER_TRUST_SECONDS:-10}
 read_line /proc/uptime
 now=${line%%.*}
+uptime=${line%% *}
+uptime=${uptime%.*}${uptime#*.} # hundredths of a second
 
 # served_within SECONDS: whether Redis said so that lately.
 served_within() {
@@ -25,8 +33,8 @@ served_within() {
 
 lag_limit=67108864 # bytes
 
-# For so long a node may be silent, and seven times as long while it is at work; the kubelet then waits for six more probes,
-# which are a minute.
+# For so long a node may be silent, and seven times as long while it is at work; the kubelet then waits for another minute of
+# failed probes.
 silence_limit=${REDTIER_SILENCE_LIMIT:-240} # seconds
 
 if [ "$2" = sentinel ]; then port=26379 directory=$run; else port=6379 directory=${REDTIER_DATA:-/data}; fi
@@ -61,6 +69,8 @@ if [ "$1" = live ]; then
   since=${line:-$now}
   [ -n "$line" ] || echo "$since" >"$silent" || true
   if is_at_work; then silence_limit=$((silence_limit * 7)); fi
+  # Probes that are a minute apart see the start of the silence that much later.
+  if [ -n "$infrequent" ]; then silence_limit=$((silence_limit - 70)); fi
   [ $((now - since)) -ge "$silence_limit" ] || exit 0
   echo "no answer at $POD_IP:$port for $((now - since)) s"
   exit 1
@@ -73,11 +83,40 @@ if [ "$2" = redis ] && [ "$tls/tls.crt" -nt "$run/certificate" ]; then
   [ "$answer" != OK ] || : >"$run/certificate"
 fi
 
-if served_within "$trusted"; then exit 0; fi
+# A repeated check gets the deadline and its number as further arguments. A ready pod becomes unready after 6 s of failures. For an
+# unready pod, the checks fill the kubelet's period, so that the pod becomes ready as soon as Redis is.
+attempt=${5:-1}
+if [ -z "$infrequent" ]; then
+  if served_within "$trusted"; then exit 0; fi
+elif [ -s "$served" ]; then
+  deadline=${4:-$((uptime + ${REDTIER_RETRY_CENTISECONDS:-525}))}
+else
+  deadline=${4:-$((uptime + ${REDTIER_RETRY_CENTISECONDS:-1150}))}
+  close_connection own "$POD_IP" "$port" # it may belong to an earlier container
+fi
 
-serves() {
+# keep_open KIND HOST PORT: keeps a connection for the next probe, unless this one had to fall back to the default user.
+keep_open() {
+  if [ -n "$infrequent" ] && [ "$users" != /nonexistent ]; then open_connection "$@"; fi
+}
+
+stays_ready() {
   echo "$now" >"$served" || true
   exit 0
+}
+
+serves() {
+  keep_open own "$POD_IP" "$port"
+  stays_ready
+}
+
+# Replaces this process with another check, unless the deadline has passed.
+check_again() {
+  read_line /proc/uptime
+  line=${line%% *}
+  [ -n "$line" ] && [ "${line%.*}${line#*.}" -lt "$deadline" ] || return 0
+  case $attempt in 1) sleep 0.1 ;; 2) sleep 0.2 ;; 3) sleep 0.4 ;; *) sleep 0.75 ;; esac
+  exec /bin/sh "$0" ready "$component" infrequent "$deadline" $((attempt + 1))
 }
 
 # Whether the RedisCluster follows a source.
@@ -89,15 +128,23 @@ is_following() {
 # unready ANSWER WHY
 unready() {
   case $1 in
-    *"max number of clients"* | *WRONGPASS*) [ ! -e "$served" ] || exit 0 ;;
+    *"max number of clients"* | *WRONGPASS*) [ ! -e "$served" ] || stays_ready ;;
     "") ;; # silence says nothing of what it was
     *) [ ! -e "$served" ] || rm -f "$served" ;;
   esac
+  if [ -n "$infrequent" ]; then
+    check_again
+    [ ! -e "$served" ] || true >"$served" || true # empty: the kubelet knows of the failure
+  fi
   echo "$2"
   exit 1
 }
 
 if [ "$2" = sentinel ]; then
+  if ask_connection own "$POD_IP" "$port" "SENTINEL GET-MASTER-ADDR-BY-NAME $CLUSTER_NAME"; then
+    case ${answer%%"
+"*} in "" | *[!0-9a-f.:]*) ;; *) serves ;; esac
+  fi
   [ -z "$(named_by "$POD_IP")" ] || serves
   answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
   case $answer in
@@ -112,16 +159,18 @@ if [ "$2" = sentinel ]; then
   unready "$answer" "names no primary: $(echo "$answer" | head -n 1)"
 fi
 
-ask_state() {
-  reply probe "$POD_IP" "$port" <<'QUESTIONS' 2>&1
-PING
+questions='PING
 INFO replication
 CLUSTER INFO
-CLUSTER NODES
+CLUSTER NODES'
+
+ask_state() {
+  reply probe "$POD_IP" "$port" <<QUESTIONS 2>&1
+$questions
 QUESTIONS
 }
 
-state=$(ask_state)
+if ask_connection own "$POD_IP" "$port" "$questions"; then state=$answer; else state=$(ask_state); fi
 case $state in
   *WRONGPASS*)
     users=/nonexistent # see reply
@@ -143,7 +192,10 @@ case $state in
         set -f
         IFS='
 '
-        for node in $state; do
+        set -- $state
+        set +f
+        unset IFS
+        for node; do
           # What follows the word "connected" are slots.
           case $node in *" myself,"*" connected "*) serves ;; esac
         done
@@ -173,10 +225,12 @@ read=$value
 field master_host "$state"
 host=$value
 field master_port "$state"
-primary=$(cli "$host" "$value" INFO replication)
-field master_repl_offset "$primary"
+primary_port=$value
+ask_connection primary "$host" "$primary_port" "INFO replication" || answer=$(cli "$host" "$primary_port" INFO replication)
+field master_repl_offset "$answer"
 behind=$((${value:-0} - ${read:-0}))
 if [ "$behind" -gt "${REDTIER_LAG_LIMIT:-$lag_limit}" ]; then
   unready "$state" "$behind bytes behind its primary"
 fi
+if [ -n "$value" ]; then keep_open primary "$host" "$primary_port"; fi
 serves

@@ -7,7 +7,6 @@ import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Figures;
 import io.redtier.benchmarks.operator.OperatorProcess;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +16,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ./redtier bench idle}: what the operator does for many healthy RedisClusters in which nothing happens. */
+/** {@code ./redtier bench idle}: the cost of many healthy RedisClusters in which nothing happens. */
 @Command(name = "idle-benchmark")
 public final class IdleBenchmark implements Callable<Integer> {
-    private static final int WINDOW_SECONDS = 30;
+    private static final int GOAL_CLUSTERS = 200;
+    private static final double GOAL_OPERATOR_CORES = 0.2;
+    private static final double GOAL_PERCENT_PER_NODE = 0.3;
+
+    private static final int ROUND_TRIP_SECONDS = 30;
     /** Each node is asked so often. */
     private static final int LOOK_SECONDS = 3;
 
-    private static final List<Integer> SIZES = List.of(10, 25, 50);
+    /** Lets the JVM compile the code that the operator runs while nothing changes. */
+    private static final int WARM_UP_SECONDS = 15;
 
     /** These RedisClusters have one node each. */
     private static final int EXPORTERS = 4;
@@ -34,6 +38,12 @@ public final class IdleBenchmark implements Callable<Integer> {
 
     @Option(names = "--directory", required = true, description = "An empty folder for what the run needs.")
     private Path directory;
+
+    @Option(names = "--clusters", description = "The number of RedisClusters.")
+    private int size = GOAL_CLUSTERS;
+
+    @Option(names = "--seconds", description = "For how long CPU time is measured.")
+    private int seconds = 60;
 
     @Mixin
     private Figures figures;
@@ -48,87 +58,69 @@ public final class IdleBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (size < EXPORTERS || seconds < Upkeep.SCRAPE_SECONDS) {
+            throw new IllegalArgumentException("--clusters must be at least %s, and --seconds at least %s"
+                    .formatted(EXPORTERS, Upkeep.SCRAPE_SECONDS));
+        }
         try (OperatorProcess process = new OperatorProcess(root, directory, 1)) {
             client = process.kubernetes().client();
             operator = process;
             clusters = new ManyClusters(operator);
             operator.start();
-            clusters.prepare(SIZES.get(2));
-            List<Double> cpu = new ArrayList<>();
-            int known = 0;
-            for (int size : SIZES) {
-                clusters.create(known, size);
-                known = size;
-                cpu.add(idle(size));
+            clusters.prepare(size);
+            clusters.create(0, size);
+            for (int number = 0; number < EXPORTERS; number++) {
+                clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
             }
-            figures.add(new Figure(
-                    "the same for each further one, %s to %s against %s to %s: factor"
-                            .formatted(SIZES.get(1), SIZES.get(2), SIZES.get(0), SIZES.get(1)),
-                    slope(cpu, 1) / slope(cpu, 0),
-                    "",
-                    1.5));
-            roundTrips();
-            upkeep(cpu.get(cpu.size() - 1));
+            operator.await(EXPORTERS + " exporters are ready", () -> exporters().size() == EXPORTERS);
+            operator.awaitQuiet();
+            Thread.sleep(TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS));
+            int nodes = pods("redis").size() + pods("sentinel").size();
+            upkeep(nodes);
+            roundTrips(nodes);
         }
         figures.write();
         return 0;
     }
 
-    /** {@return the operator's processor time with so many RedisClusters, in seconds} */
-    private double idle(int size) throws Exception {
-        operator.awaitQuiet();
+    private void upkeep(int nodes) throws Exception {
         long writes = operator.writes();
-        double cpu = operator.cpuSeconds();
-        Thread.sleep(TimeUnit.SECONDS.toMillis(WINDOW_SECONDS));
-        cpu = operator.cpuSeconds() - cpu;
+        Upkeep.Usage cores = new Upkeep(operator, exporters()).measure(seconds);
         figures.add(new Figure(
-                "%s idle RedisClusters: API writes in %s s".formatted(size, WINDOW_SECONDS),
+                "%s idle RedisClusters: API writes in %s s".formatted(size, seconds),
                 operator.writes() - writes,
                 "",
                 0));
-        System.out.printf(
-                "  %s idle RedisClusters: processor time of the operator in %s s: %.2f s%n", size, WINDOW_SECONDS, cpu);
-        return cpu;
+        figures.add(new Figure(
+                "%s idle RedisClusters: CPU of the operator".formatted(size),
+                cores.operator(),
+                "core",
+                size == GOAL_CLUSTERS ? Double.valueOf(GOAL_OPERATOR_CORES) : null,
+                false));
+        double operatorShare = cores.operator() / nodes * 100;
+        double scripts = cores.scripts() / nodes * 100;
+        double exporter = cores.exporters() / EXPORTERS * 100;
+        figures.add(Figure.reported("share of a core per node: operator", operatorShare, "%"));
+        figures.add(Figure.reported("share of a core per node: probes and pod scripts", scripts, "%"));
+        figures.add(Figure.reported("share of a core per node: exporter", exporter, "%"));
+        figures.add(new Figure(
+                "share of a core per node: these three in total",
+                operatorShare + scripts + exporter,
+                "%",
+                GOAL_PERCENT_PER_NODE));
+        figures.add(Figure.reported("share of a core per node: Redis itself", cores.servers() / nodes * 100, "%"));
     }
 
-    private double slope(List<Double> cpu, int from) {
-        return (cpu.get(from + 1) - cpu.get(from)) / (SIZES.get(from + 1) - SIZES.get(from));
-    }
-
-    private void roundTrips() throws Exception {
-        Map<String, Integer> byNode = new RoundTrips(operator.pid(), directory).count(WINDOW_SECONDS);
-        int pods = client.pods()
-                .inNamespace(ManyClusters.NAMESPACE)
-                .list()
-                .getItems()
-                .size();
-        if (byNode.size() != pods) {
-            throw new IllegalStateException("%s of %s nodes were asked".formatted(byNode.size(), pods));
+    private void roundTrips(int nodes) throws Exception {
+        Map<String, Integer> byNode = new RoundTrips(operator.pid(), directory).count(ROUND_TRIP_SECONDS);
+        if (byNode.size() != nodes) {
+            throw new IllegalStateException("%s of %s nodes were asked".formatted(byNode.size(), nodes));
         }
         figures.add(new Figure(
-                "round trips to a node in %s s, the most of %s nodes".formatted(WINDOW_SECONDS, pods),
+                "round trips to a node in %s s, the most of %s nodes".formatted(ROUND_TRIP_SECONDS, nodes),
                 Collections.max(byNode.values()),
                 "",
-                WINDOW_SECONDS / LOOK_SECONDS + 1)); // one for its users
-    }
-
-    /** @param operatorSeconds its processor time for all RedisClusters in {@link #WINDOW_SECONDS} */
-    private void upkeep(double operatorSeconds) throws Exception {
-        for (int number = 0; number < EXPORTERS; number++) {
-            clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
-        }
-        operator.await(EXPORTERS + " exporters are ready", () -> exporters().size() == EXPORTERS);
-        operator.awaitQuiet();
-        int nodes = pods("redis").size() + pods("sentinel").size();
-        Upkeep.Times times = new Upkeep(exporters()).measure(WINDOW_SECONDS);
-        System.out.printf(
-                "  per node in %s s: operator %.3f s, probes %.3f s, exporter %.3f s%n",
-                WINDOW_SECONDS, operatorSeconds / nodes, times.probes() / nodes, times.exporter());
-        figures.add(new Figure(
-                "operator, probes and exporter: of a processor per node",
-                ((operatorSeconds + times.probes()) / nodes + times.exporter()) / WINDOW_SECONDS * 100,
-                "%",
-                1));
+                ROUND_TRIP_SECONDS / LOOK_SECONDS + 1)); // one for its users
     }
 
     private List<Pod> exporters() {

@@ -12,6 +12,9 @@ import java.util.function.BiConsumer;
 /**
  * Runs one probe of one running container until it is stopped. Confined to the pod's tasks; the probe itself runs elsewhere.
  *
+ * <p>As in the kubelet, a period starts when the probe starts, and a readiness probe runs again immediately when its container becomes
+ * unready.
+ *
  * <p>An eager one, until it passes for the first time, also tries between the periods, at distances that grow up to a quarter of one, so
  * that a container that is up in 100 ms counts as up in 100 ms. Such a try can only help: its failure is not counted.
  */
@@ -26,6 +29,7 @@ final class Prober {
     private final Executor blocking;
     private final BiConsumer<ProbeTally, Outcome> counted;
     private final Duration period;
+    private final boolean readiness;
     private ProbeTally tally;
     private boolean eager;
     private boolean stopped;
@@ -53,6 +57,7 @@ final class Prober {
         this.blocking = blocking;
         this.counted = counted;
         this.period = seconds(probe.getPeriodSeconds(), DEFAULT_PERIOD);
+        this.readiness = !tally.passing(); // the other probes pass until they have failed
         this.tally = tally;
         this.eager = eager;
     }
@@ -75,12 +80,14 @@ final class Prober {
         if (stopped) {
             return;
         }
+        long start = System.nanoTime();
         blocking.execute(() -> {
             try {
                 Duration timeout = seconds(probe.getTimeoutSeconds(), 1);
                 Outcome outcome =
                         action.run(probe.getExec(), probe.getHttpGet(), probe.getTcpSocket(), probe.getGrpc(), timeout);
-                tasks.execute(() -> done(outcome, counts, retry, untilPeriod));
+                Duration left = untilPeriod.minusNanos(System.nanoTime() - start);
+                tasks.execute(() -> done(outcome, counts, retry, left.isNegative() ? Duration.ZERO : left));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -92,14 +99,20 @@ final class Prober {
             return;
         }
         eager = eager && !outcome.success();
-        boolean early = eager && retry.compareTo(untilPeriod) < 0;
-        next = early
-                ? tasks.schedule(retry, () -> run(false, afterwards(retry), untilPeriod.minus(retry)))
-                : tasks.schedule(
-                        outcome.success() ? untilPeriod.multipliedBy(patience) : untilPeriod,
-                        () -> run(true, retry, period));
-        if (counts || outcome.success()) {
+        boolean counting = counts || outcome.success();
+        boolean wasPassing = tally.passing();
+        if (counting) {
             tally = tally.add(outcome.success());
+        }
+        if (eager && retry.compareTo(untilPeriod) < 0) {
+            next = tasks.schedule(retry, () -> run(false, afterwards(retry), untilPeriod.minus(retry)));
+        } else if (readiness && wasPassing && !tally.passing()) {
+            next = tasks.schedule(Duration.ZERO, () -> run(true, retry, untilPeriod));
+        } else {
+            Duration patient = outcome.success() ? period.multipliedBy(patience - 1L) : Duration.ZERO;
+            next = tasks.schedule(untilPeriod.plus(patient), () -> run(true, retry, period));
+        }
+        if (counting) {
             counted.accept(tally, outcome);
         }
     }

@@ -44,6 +44,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "start-sentinel.sh",
             "hand-over.sh",
             "hand-over-sentinel.sh",
+            "connection.sh",
             "probe.sh");
 
     private static final String SENTINEL_CONF = """

@@ -75,7 +75,7 @@ public record ImageSource(String repository, List<String> pullSecrets) {
         return List.of(Map.of(), settings);
     }
 
-    /** What is to be {@link #put} into new pod templates of a RedisCluster, including its common metadata. */
+    /** What is to be {@link #put} into new pod templates of a RedisCluster, including its common metadata and probes. */
     Map<String, String> settings(RedisCluster cluster) {
         Map<String, String> settings = new TreeMap<>();
         if (cluster.getSpec().getImage() == null && !defaultRegistry().isEmpty()) {
@@ -85,6 +85,7 @@ public record ImageSource(String repository, List<String> pullSecrets) {
             settings.put(PULL_SECRETS, String.join(",", pullSecrets));
         }
         settings.putAll(DeferredMetadata.settings(cluster));
+        settings.putAll(Probes.SETTINGS);
         return settings;
     }
 
@@ -101,10 +102,10 @@ public record ImageSource(String repository, List<String> pullSecrets) {
     }
 
     /**
-     * Writes the settings of images and the common metadata into a pod template. Other settings are ignored.
+     * Writes the settings of images, the probes and the common metadata into a pod template. Other settings are ignored.
      */
     static StatefulSet put(StatefulSet set, Map<String, String> settings) {
-        return DeferredMetadata.put(putImages(set, settings), settings);
+        return DeferredMetadata.put(Probes.put(putImages(set, settings), settings), settings);
     }
 
     private static StatefulSet putImages(StatefulSet set, Map<String, String> settings) {

@@ -9,8 +9,6 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
@@ -57,17 +55,6 @@ public final class PodSpecs {
 
     public static List<String> script(String name) {
         return List.of("/bin/sh", CONFIG_PATH + "/" + name);
-    }
-
-    static Probe probe(String what, String component, int periodSeconds, int failures) {
-        return new ProbeBuilder()
-                .withNewExec()
-                .withCommand("/bin/sh", CONFIG_PATH + "/probe.sh", what, component)
-                .endExec()
-                .withPeriodSeconds(periodSeconds)
-                .withTimeoutSeconds(5)
-                .withFailureThreshold(failures)
-                .build();
     }
 
     static List<EnvVar> environment(RedisCluster cluster) {

@@ -8,7 +8,9 @@ import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.users.UserPlan;
 import io.redtier.operator.rediscluster.users.UserPlans;
+import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -155,6 +157,11 @@ public final class LocalPods implements AutoCloseable {
         return run(name, more, "probe.sh", what, component);
     }
 
+    /** Returns the exit code of the probe of a pod template from version 0.3.0. */
+    int infrequentProbe(String name, String what, String component, Map<String, String> more) {
+        return run(name, more, "probe.sh", what, component, "infrequent");
+    }
+
     /** The exit code of a script in the pod. */
     public int run(String name, String script) {
         return run(name, Map.of(), script);
@@ -292,5 +299,21 @@ public final class LocalPods implements AutoCloseable {
     @Override
     public void close() {
         pods.keySet().forEach(this::kill);
+        pods.keySet().forEach(this::closeProbeConnections);
+    }
+
+    /** A container runtime would kill them with the container. */
+    private void closeProbeConnections(String name) {
+        File[] pipes = directory
+                .resolve("run-" + pods.get(name).uid())
+                .toFile()
+                .listFiles((run, file) -> file.startsWith("connection-") && !file.endsWith(".replies"));
+        for (File pipe : pipes == null ? new File[0] : pipes) {
+            try (RandomAccessFile commands = new RandomAccessFile(pipe, "rw")) {
+                commands.writeBytes("quit\n");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

@@ -95,6 +95,16 @@ class TopologyIT {
         assertThat(DATA).allSatisfy(pod -> assertThat(pods.probe(pod, "ready", "redis", impossible))
                 .as(pod)
                 .isEqualTo(pod.equals(lastPrimary) ? 0 : 1));
+
+        // The second infrequent probe uses the connections that the first has opened.
+        for (int round = 0; round < 2; round++) {
+            assertThat(DATA).allMatch(pod -> pods.infrequentProbe(pod, "ready", "redis", Map.of()) == 0);
+            assertThat(SENTINELS).allMatch(pod -> pods.infrequentProbe(pod, "ready", "sentinel", Map.of()) == 0);
+        }
+        Map<String, String> once = Map.of("REDTIER_LAG_LIMIT", "-1", "REDTIER_RETRY_CENTISECONDS", "0");
+        assertThat(DATA)
+                .filteredOn(pod -> pods.infrequentProbe(pod, "ready", "redis", once) == 0)
+                .containsExactly(lastPrimary);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -76,6 +77,25 @@ class ImageSourceTest {
         actual = Optional.of(ImageSource.put(wanted, Map.of("pull-secrets", "registry,mine")));
 
         assertThat(secrets()).containsExactly("mine", "registry");
+    }
+
+    @Test
+    void infrequentProbesWaitForTheNextChangeOfTheTemplate() {
+        ranBefore("redis:7.2");
+        StatefulSet before = actual.orElseThrow();
+        reconcile("redis", "7.2");
+        assertThat(actual).contains(before);
+
+        reconcile("redis", "7.4");
+        StatefulSet changed = actual.orElseThrow();
+        Container redis =
+                changed.getSpec().getTemplate().getSpec().getContainers().get(0);
+        assertThat(redis.getReadinessProbe().getExec().getCommand())
+                .containsExactly("/bin/sh", "/etc/redtier/config/probe.sh", "ready", "redis", "infrequent");
+        assertThat(redis.getLivenessProbe().getExec().getCommand()).endsWith("live", "redis", "infrequent");
+
+        reconcile("redis", "7.4");
+        assertThat(actual.orElseThrow().getSpec()).isEqualTo(changed.getSpec());
     }
 
     private void ranBefore(String image) {

@@ -1,0 +1,119 @@
+package io.redtier.operator.rediscluster.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.params.ClientKillParams;
+
+/** The probes of pod templates from version 0.3.0 keep a connection open, and repeat a failed check themselves. */
+class InfrequentProbeIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String NODE = "shop-0";
+    private static final Map<String, String> ONE_CHECK = Map.of("REDTIER_RETRY_CENTISECONDS", "0");
+    private static final Map<String, String> MANY_CHECKS = Map.of("REDTIER_RETRY_CENTISECONDS", "6000");
+
+    @TempDir
+    Path directory;
+
+    private LocalPods pods;
+    private Jedis redis;
+
+    @BeforeEach
+    void start() throws IOException {
+        pods = new LocalPods(directory, Specs.standalone());
+        pods.start(NODE);
+        assertReady(); // waits for Redis to start
+        redis = new Jedis(pods.ip(NODE), 6379, 20_000);
+        redis.auth(LocalPods.PASSWORD);
+    }
+
+    @AfterEach
+    void stop() {
+        pods.close();
+    }
+
+    @Test
+    void probesReuseOneConnectionAndSurviveItsLoss() throws IOException {
+        awaitProbeWithoutNewConnection();
+
+        Files.writeString(directory.resolve("users/probe"), "not-what-redis-has");
+        redis.clientKill(new ClientKillParams().type(ClientType.NORMAL));
+        assertReady();
+
+        Files.writeString(
+                directory.resolve("users/probe"), LocalPods.USERS.internal().of(Owner.PROBE));
+        awaitProbeWithoutNewConnection();
+
+        pods.kill(NODE);
+        assertThat(probe(ONE_CHECK)).as("Redis is down").isNotZero();
+        assertThat(pods.infrequentProbe(NODE, "live", "redis", Map.of()))
+                .as("the silence is still short")
+                .isZero();
+        assertThat(pods.infrequentProbe(NODE, "live", "redis", Map.of("REDTIER_SILENCE_LIMIT", "0")))
+                .isNotZero();
+        pods.restartContainer(NODE);
+        assertReady();
+    }
+
+    @Test
+    void anOpenConnectionHidesNeitherALostPrimaryNorAHangingServer() {
+        awaitProbeWithoutNewConnection();
+        redis.replicaof("127.0.0.1", 1);
+        assertThat(probe(ONE_CHECK)).isNotZero();
+        assertThat(pods.log(NODE)).contains("not connected to its primary");
+
+        redis.configResetStat();
+        CompletableFuture<Integer> waiting = CompletableFuture.supplyAsync(() -> probe(MANY_CHECKS));
+        await("the probe has repeated its check").atMost(PATIENCE).until(() -> connections() >= 2);
+        redis.replicaofNoOne();
+        assertThat(waiting.join()).isZero();
+
+        awaitProbeWithoutNewConnection();
+        pods.signal(NODE, "STOP");
+        assertThat(probe(ONE_CHECK)).isNotZero();
+        pods.signal(NODE, "CONT");
+        assertReady();
+    }
+
+    /** On an overloaded machine a reply can be late, and the probe then connects again. */
+    private void awaitProbeWithoutNewConnection() {
+        await("a probe uses the open connection").atMost(PATIENCE).untilAsserted(() -> {
+            redis.configResetStat();
+            assertReady();
+            assertThat(connections()).isZero();
+            assertThat(redis.info("commandstats")).contains("cmdstat_ping:");
+            List<String> clients = redis.clientList().lines().toList();
+            assertThat(clients)
+                    .filteredOn(client -> client.contains("user=redtier-probe"))
+                    .hasSize(1);
+        });
+    }
+
+    private long connections() {
+        return Long.parseLong(redis.info("stats").replaceFirst("(?s).*total_connections_received:(\\d+).*", "$1"));
+    }
+
+    private void assertReady() {
+        assertThat(probe(MANY_CHECKS)).as(() -> pods.log(NODE)).isZero();
+    }
+
+    private int probe(Map<String, String> environment) {
+        return pods.infrequentProbe(NODE, "ready", "redis", environment);
+    }
+}
