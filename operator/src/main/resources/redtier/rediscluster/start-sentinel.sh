@@ -9,6 +9,7 @@ set -eu
 umask 077
 . "$(dirname "$0")/common.sh"
 . "$config/start.env" # SENTINELS, GATE_SECONDS, QUORUM, DOWN_AFTER_MILLIS, FAILOVER_TIMEOUT_MILLIS, PARALLEL_SYNCS
+. "$(dirname "$0")/restore-down-after.sh"
 
 # Sets $watched, to the primary that the others name; while it does not answer they may be about to promote another one.
 choose_watched() {
@@ -42,6 +43,9 @@ bind="bind ${REDTIER_BIND:-$POD_IP 127.0.0.1 -::1}"
 announce="sentinel announce-ip $POD_IP"
 if [ -s "$conf" ]; then
   sed -e "s/^bind .*/$bind/" -e "s/^sentinel announce-ip .*/$announce/" "$conf" > "$conf.new"
+  if is_lowered; then
+    sed -i "s/^\(sentinel down-after-milliseconds .*\) [0-9]*$/\1 $DOWN_AFTER_MILLIS/" "$conf.new"
+  fi
   mv "$conf.new" "$conf"
 else
   choose_watched
@@ -60,4 +64,7 @@ else
   } > "$conf.new"
   mv "$conf.new" "$conf"
 fi
-exec redis-server "$conf" --sentinel
+restore_down_after > /dev/null 2>&1 &
+# INFO shows this other path to the same file. It tells the operator that the process runs with the loop above.
+[ -L "$run/restores-down-after" ] || ln -s . "$run/restores-down-after"
+exec redis-server "$run/restores-down-after/${conf##*/}" --sentinel

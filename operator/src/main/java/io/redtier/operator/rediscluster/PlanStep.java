@@ -42,8 +42,8 @@ final class PlanStep {
     List<Step> followPrimary(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
         List<Step> done = ClusterSpec.isPaused(cluster)
                 ? List.of()
-                : execution.labelRoles(
-                        observed.nodes().plan(), cluster.getMetadata().getNamespace());
+                : execution.executeUrgent(
+                        observed.nodes().plan(), cluster.getMetadata().getNamespace(), observed.credentials());
         report.reportOutage(
                 cluster,
                 ClusterState.of(observed.error(), Rollout.of(cluster, context), observed.nodes(), observed.pods()),

@@ -24,12 +24,14 @@ public final class FailoverBenchmark implements Callable<Integer> {
     /** The sentinels' downAfter and the nodes' nodeTimeout, in milliseconds. */
     private static final int NOTICED_AFTER = 5000;
 
+    private static final int SENTINEL_GOAL = 2500;
+    /** Also the goal for a Sentinel failover that the operator cannot speed up. */
     private static final int FAILOVER_GOAL = NOTICED_AFTER + 2000;
     /** How far the status may be behind what the nodes are, in milliseconds. */
     private static final int STATUS_GOAL = 5000;
     /**
      * From Ready to the next kill. Sentinel begins no failover within twice its failoverTimeout of the last one, and nodes vote for
-     * no second heir of a primary within two node timeouts; a kill is noticed only after {@link #NOTICED_AFTER}.
+     * no second heir of a primary within two node timeouts; a kill may be noticed only after {@link #NOTICED_AFTER}.
      */
     private static final Duration BETWEEN = Duration.ofSeconds(7);
 
@@ -69,9 +71,9 @@ public final class FailoverBenchmark implements Callable<Integer> {
             TestCluster sharded = new TestCluster(client, "bench-cluster", true, CLUSTER);
             TestCluster.await("both RedisClusters are Ready", () -> sentinel.isReady() && sharded.isReady());
             // Most of this is waiting, so both wait at once.
-            CompletableFuture<Void> other =
-                    CompletableFuture.runAsync(() -> kill("Sentinel", sentinel), task -> new Thread(task).start());
-            kill("Cluster", sharded);
+            CompletableFuture<Void> other = CompletableFuture.runAsync(
+                    () -> kill("Sentinel", sentinel, SENTINEL_GOAL), task -> new Thread(task).start());
+            kill("Cluster", sharded, FAILOVER_GOAL);
             other.join();
             roll("Sentinel", sentinel, 3000);
             sentinel.delete();
@@ -81,7 +83,7 @@ public final class FailoverBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private void kill(String mode, TestCluster cluster) {
+    private void kill(String mode, TestCluster cluster, int pauseGoal) {
         List<Tally> crashes = new ArrayList<>();
         List<Long> behind = new ArrayList<>();
         try {
@@ -100,7 +102,14 @@ public final class FailoverBenchmark implements Callable<Integer> {
         } catch (Exception e) {
             throw new IllegalStateException(mode + ": " + e.getMessage(), e);
         }
-        report(mode + ": kill -9 of a primary, write pause (median of " + kills + ")", median(crashes), FAILOVER_GOAL);
+        report(mode + ": kill -9 of a primary, write pause (median of " + kills + ")", median(crashes), pauseGoal);
+        report(
+                mode + ": kill -9 of a primary, write pause (longest of " + kills + ")",
+                crashes.stream()
+                        .mapToLong(tally -> tally.pause().toMillis())
+                        .max()
+                        .orElseThrow(),
+                FAILOVER_GOAL);
         report(
                 mode + ": from the failover to the status that shows it (longest of " + kills + ")",
                 Collections.max(behind),

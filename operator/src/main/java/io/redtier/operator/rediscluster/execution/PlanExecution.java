@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -83,28 +84,29 @@ public class PlanExecution {
     }
 
     /**
-     * Labels the primary for the Services, before anything else of a plan and of the spec: clients wait for it.
+     * Labels the primary for the Services and changes the sentinels' downAfter, before anything else of a plan and of
+     * the spec: clients wait for these steps.
      *
      * @return the steps that were carried out
      */
-    public List<Step> labelRoles(Plan plan, String namespace) {
+    public List<Step> executeUrgent(Plan plan, String namespace, ClusterCredentials credentials) {
         List<Step> done = new ArrayList<>();
         try {
             for (Step step : plan.steps()) {
-                if (!(step instanceof LabelRole labelRole)) {
+                if (!(step instanceof LabelRole || step instanceof DownAfterStep)) {
                     break;
                 }
-                label(namespace, labelRole.node(), Labels.ROLE, labelRole.role());
+                execute(step, namespace, credentials);
                 LOG.infof("%s: %s", step.describe(), step.reason());
                 done.add(step);
             }
-        } catch (KubernetesClientException e) {
+        } catch (KubernetesClientException | JedisException | StalePlanException e) {
             LOG.debugf(e, "The remaining steps will be retried with the plan");
         }
         return done;
     }
 
-    /** @param labelled what {@link #labelRoles} has carried out of it already */
+    /** @param labelled what {@link #executeUrgent} has carried out of it already */
     public Outcome execute(Plan plan, String namespace, ClusterCredentials credentials, List<Step> labelled) {
         List<Step> done = new ArrayList<>();
         Instant start = clock.instant();

@@ -34,8 +34,8 @@ public final class PromotionLabels {
                 .filter(node -> node.ip().equals(address) && !node.terminating())
                 .findFirst()
                 .filter(node -> observer.isPrimary(node, credentials))
-                .ifPresent(node ->
-                        execution.labelRoles(new Plan(Optional.of(node), steps(nodes, node), List.of()), namespace));
+                .ifPresent(node -> execution.executeUrgent(
+                        new Plan(Optional.of(node), steps(nodes, node), List.of()), namespace, credentials));
     }
 
     /**

@@ -68,6 +68,7 @@ public record NodeView(
      * @param version of the server
      * @param copying whether it is receiving all data of what it follows
      * @param unsaved whether it could not write its data to its disk when it last tried
+     * @param linkDownMillis how long a replica has been disconnected; {@link Long#MAX_VALUE} if it never was connected
      */
     public record Data(
             Role role,
@@ -80,7 +81,8 @@ public record NodeView(
             String version,
             boolean copying,
             boolean unsaved,
-            boolean valkey) {
+            boolean valkey,
+            long linkDownMillis) {
 
         /** Returns the product and its version, such as {@code Redis 8.2.1}. */
         public String server() {
@@ -108,7 +110,8 @@ public record NodeView(
                     version,
                     false,
                     false,
-                    false);
+                    false,
+                    linkUp || role == Role.PRIMARY ? 0 : Long.MAX_VALUE);
         }
 
         /** Nothing is known. */

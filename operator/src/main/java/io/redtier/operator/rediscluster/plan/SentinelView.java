@@ -11,8 +11,16 @@ import java.util.Set;
  * @param ip address of the pod, empty while it has none
  * @param reachable whether it answers
  * @param watch what it watches; empty when it knows no primary by the cluster's name or can't be asked
+ * @param restoresDownAfter whether its pod undoes a {@link DownAfterStep.Lower} without the operator; false if its
+ *     container was started with the scripts of a version before 0.3.0
  */
-public record SentinelView(String pod, String uid, String ip, boolean reachable, Optional<Watch> watch) {
+public record SentinelView(
+        String pod, String uid, String ip, boolean reachable, Optional<Watch> watch, boolean restoresDownAfter) {
+
+    /** Creates the view of a sentinel that is not known to restore its settings. */
+    public SentinelView(String pod, String uid, String ip, boolean reachable, Optional<Watch> watch) {
+        this(pod, uid, ip, reachable, watch, false);
+    }
 
     /**
      * What a sentinel says of the primary that it watches.

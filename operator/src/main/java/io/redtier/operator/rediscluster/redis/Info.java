@@ -51,6 +51,11 @@ public final class Info {
         return text("config_file").endsWith("/" + clusterUid + "." + podUid + ".conf");
     }
 
+    /** Whether a sentinel was started together with the loop of {@code restore-down-after.sh}. */
+    boolean restoresDownAfter() {
+        return text("config_file").contains("/restores-down-after/");
+    }
+
     boolean isLoading() {
         return text("loading").equals("1");
     }
@@ -119,7 +124,8 @@ public final class Info {
                 copying,
                 text(text("aof_enabled").equals("1") ? "aof_last_write_status" : "rdb_last_bgsave_status")
                         .equals("err"),
-                !text("valkey_version").isEmpty());
+                !text("valkey_version").isEmpty(),
+                linkDownMillis());
     }
 
     /** Valkey reports a version of Redis, too, the one that its clients are to take it for. */

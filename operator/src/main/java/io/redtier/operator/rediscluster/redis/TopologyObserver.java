@@ -201,7 +201,13 @@ public class TopologyObserver {
                         () -> connections.sentinel(pod.ip(), credentials),
                         jedis -> SentinelQuery.of(jedis, pod, credentials, readings));
                 if (says.info().belongsTo(credentials.clusterUid(), pod.uid())) {
-                    return new SentinelView(pod.name(), pod.uid(), pod.ip(), true, says.watch());
+                    return new SentinelView(
+                            pod.name(),
+                            pod.uid(),
+                            pod.ip(),
+                            true,
+                            says.watch(),
+                            says.info().restoresDownAfter());
                 }
             } catch (JedisException e) {
                 LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());

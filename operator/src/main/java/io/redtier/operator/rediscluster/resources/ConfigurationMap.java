@@ -14,6 +14,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.model.Restoration;
+import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsMove;
@@ -42,6 +43,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "start-redis.sh",
             "start-cluster.sh",
             "start-sentinel.sh",
+            "restore-down-after.sh",
             "hand-over.sh",
             "hand-over-sentinel.sh",
             "connection.sh",
@@ -150,6 +152,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                 + "\"\nGATE_SECONDS=" + gateSeconds(settings.downAfterMillis() + settings.failoverTimeoutMillis())
                 + "\nQUORUM=" + settings.quorum()
                 + "\nDOWN_AFTER_MILLIS=" + settings.downAfterMillis()
+                + "\nLOWERED_DOWN_AFTER_MILLIS=" + DownAfterStep.LOWERED_MILLIS
                 + "\nFAILOVER_TIMEOUT_MILLIS=" + settings.failoverTimeoutMillis()
                 + "\nPARALLEL_SYNCS=" + settings.parallelSyncs() + "\n";
     }

@@ -32,12 +32,14 @@ public final class Planner {
 
     private final ClusterView view;
     private final TopologySpec spec;
+    private final CrashDetection crashDetection;
     private final List<Step> steps = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
     private Planner(ClusterView view, TopologySpec spec) {
         this.view = view;
         this.spec = spec;
+        this.crashDetection = new CrashDetection(view, spec);
     }
 
     /** What is to be done about {@code view} so that it becomes what {@code spec} asks for; empty when it is. */
@@ -49,6 +51,7 @@ public final class Planner {
         Choice choice = new PrimaryChoice(view, spec).choose();
         if (choice instanceof Undecided undecided) {
             problems.add(undecided.problem());
+            crashDetection.lower().ifPresent(steps::add);
             return new Plan(Optional.empty(), steps, problems);
         }
         NodeView primary = primaryOf(choice);
@@ -61,6 +64,7 @@ public final class Planner {
             steps.add(new Promote(primary, ((Elected) choice).reason()));
         }
         labelRoles(primary);
+        steps.addAll(crashDetection.restore());
         view.up().stream().filter(node -> leads || !node.isPrimary()).forEach(node -> attach(node, primary));
         instructSentinels(primary, choice instanceof Elected);
         if (steps.isEmpty()) {
@@ -185,7 +189,8 @@ public final class Planner {
             } else if (misleading) {
                 steps.add(new Monitor(
                         sentinel, primary, spec.settings(), "another sentinel could give it the wrong primary"));
-            } else if (watch.ip().equals(primary.ip()) && !watch.settings().equals(spec.settings())) {
+            } else if (watch.ip().equals(primary.ip())
+                    && !crashDetection.restored(watch).equals(spec.settings())) {
                 steps.add(new Configure(sentinel, spec.settings(), "the sentinel's settings differ from the spec"));
             }
         });

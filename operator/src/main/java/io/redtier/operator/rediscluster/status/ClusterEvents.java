@@ -22,6 +22,7 @@ import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
+import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.plan.Step.Promote;
@@ -90,6 +91,8 @@ public class ClusterEvents {
                 all.add(normal("SentinelConfigured", step.describe() + ": " + step.reason()));
             } else if (step instanceof Reset) {
                 all.add(normal("SentinelReset", step.describe() + ": " + step.reason()));
+            } else if (step instanceof Lower) {
+                all.add(normal("FailoverStarted", step.describe() + ": " + step.reason()));
             } else if (step instanceof Restart) {
                 all.add(normal("PodRestarted", step.describe() + ": " + step.reason()));
             } else if (step instanceof Switchover) {

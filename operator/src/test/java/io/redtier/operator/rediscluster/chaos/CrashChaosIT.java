@@ -59,6 +59,10 @@ class CrashChaosIT {
                 awaitReplaced(shop, killed);
                 awaitRole(shop, killed, NodeRole.Replica);
             });
+            if (mode == Mode.Sentinel) {
+                assertThat(DownAfterChaosIT.settings(shop, "down-after-milliseconds"))
+                        .containsOnly("5000");
+            }
         }
     }
 

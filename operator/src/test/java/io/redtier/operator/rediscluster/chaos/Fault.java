@@ -19,6 +19,7 @@ enum Fault {
     DirectiveRefused(true, "directive that prevents startup, then removed"),
     PrimaryKilled(false, "primary killed (`kill -9`), data on disk"),
     PrimaryKilledWithoutOperator(false, "primary killed while the operator is down"),
+    OperatorKilledWithLoweredDownAfter(false, "primary killed; operator killed after it has lowered `downAfter`"),
     PodDeletedWithoutOperator(false, "the only pod deleted while the operator is down"),
     OperatorAndPrimaryKilled(false, "operator leader and then primary killed; clients use the Service"),
     EmptyPrimaryReturns(false, "primary killed, restarts immediately without data"),

@@ -61,7 +61,7 @@ class DataAtRiskTest {
     }
 
     private static NodeView node(State state, Role role, long keys, boolean unsaved) {
-        Data data = new Data(role, "h", "", 100, keys, "", false, "7.0.15", false, unsaved, false);
+        Data data = new Data(role, "h", "", 100, keys, "", false, "7.0.15", false, unsaved, false, 0);
         return new NodeView("shop-0", 0, "u0", "10.0.0.0", state, false, "", data);
     }
 }

@@ -2,6 +2,9 @@ package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import io.redtier.operator.rediscluster.plan.DownAfterStep;
+import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
+import io.redtier.operator.rediscluster.plan.DownAfterStep.Restore;
 import io.redtier.operator.rediscluster.plan.FollowRelay;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
@@ -19,6 +22,7 @@ import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import redis.clients.jedis.Jedis;
 
@@ -58,6 +62,12 @@ public class StepExecutor {
             try (Jedis jedis = sentinel(configure.sentinel(), credentials)) {
                 jedis.sentinelSet(credentials.clusterName(), parameters(configure.settings(), credentials));
             }
+        } else if (step instanceof Lower lower) {
+            lower(lower, credentials);
+        } else if (step instanceof Restore restore) {
+            try (Jedis jedis = sentinel(restore.sentinel(), credentials)) {
+                setDownAfter(jedis, restore.millis(), credentials);
+            }
         } else if (step instanceof Reset reset) {
             // SENTINEL RESET forgets as well, but then knows no replica before its next INFO, for up to 10 s.
             Watch watch = reset.sentinel().watch().orElseThrow();
@@ -84,6 +94,22 @@ public class StepExecutor {
     private void monitor(Monitor step, ClusterCredentials credentials) {
         confirm(step.primary(), credentials);
         watch(step.sentinel(), step.primary().ip(), step.settings(), credentials);
+    }
+
+    private void lower(Lower step, ClusterCredentials credentials) {
+        for (SentinelView sentinel : step.sentinels()) {
+            try (Jedis jedis = sentinel(sentinel, credentials)) {
+                List<String> primary = jedis.sentinelGetMasterAddrByName(credentials.clusterName());
+                if (primary == null || !primary.contains(step.primaryIp())) {
+                    throw new StalePlanException(step);
+                }
+                setDownAfter(jedis, DownAfterStep.LOWERED_MILLIS, credentials);
+            }
+        }
+    }
+
+    private static void setDownAfter(Jedis sentinel, long millis, ClusterCredentials credentials) {
+        sentinel.sentinelSet(credentials.clusterName(), Map.of("down-after-milliseconds", String.valueOf(millis)));
     }
 
     /** Lets a sentinel begin anew with this primary. */

@@ -1,0 +1,32 @@
+package io.redtier.operator.rediscluster.plan;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A step that changes only the {@code down-after-milliseconds} of sentinels, during a failover. Immutable. */
+public sealed interface DownAfterStep extends Step {
+
+    /**
+     * The value after a crash of the primary. A sentinel tries to connect only once a second, checked every 100 ms, also
+     * right after it has switched to a new primary. With a lower value it can consider the new primary down before it
+     * has connected, and start another failover.
+     */
+    long LOWERED_MILLIS = 1100;
+
+    /** Makes {@code sentinels} notice sooner that the primary at {@code primaryIp} has crashed. */
+    record Lower(List<SentinelView> sentinels, String primaryIp, String reason) implements DownAfterStep {
+        @Override
+        public String describe() {
+            return "Lower downAfter to " + LOWERED_MILLIS + "ms on "
+                    + sentinels.stream().map(SentinelView::pod).collect(Collectors.joining(", "));
+        }
+    }
+
+    /** Sets the value of the spec again. Unlike {@link Configure}, it leaves the sentinel's connections open. */
+    record Restore(SentinelView sentinel, long millis, String reason) implements DownAfterStep {
+        @Override
+        public String describe() {
+            return "Restore downAfter on " + sentinel.pod();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+# Restores a sentinel's down-after-milliseconds if the operator has lowered it for a failover and then fails to restore it.
+# Sourced by start-sentinel.sh, POSIX sh.
+
+# Whether the sentinel has the lowered value. SENTINEL SET rewrites the configuration file, so this starts no program.
+is_lowered() {
+  command . "$config/start.env" # DOWN_AFTER_MILLIS, LOWERED_DOWN_AFTER_MILLIS
+  [ "$DOWN_AFTER_MILLIS" -gt "$LOWERED_DOWN_AFTER_MILLIS" ] || return 1
+  while IFS= read -r line; do
+    case $line in "sentinel down-after-milliseconds "*" $LOWERED_DOWN_AFTER_MILLIS") return 0 ;; esac
+  done < "$conf"
+  return 1
+}
+
+# Runs in the background for as long as the sentinel, which has the process ID of the start script.
+restore_down_after() {
+  set +e
+  while sleep 20 && kill -0 $$; do
+    # The pause lets a failover start for which the value was lowered just now.
+    while is_lowered && sleep 3 && kill -0 $$ && is_lowered; do
+      read_line "$auth/password" # may have been rotated
+      password=$line
+      call default "$POD_IP" 26379 SENTINEL SET "$CLUSTER_NAME" down-after-milliseconds "$DOWN_AFTER_MILLIS"
+    done
+  done
+}
