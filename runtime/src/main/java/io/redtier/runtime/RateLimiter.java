@@ -31,7 +31,23 @@ public interface RateLimiter {
      * @return empty if nothing was counted, and the request still has to be checked
      */
     default Optional<Decision> checkInMemory(RequestAttributes request) {
-        return Optional.empty();
+        return startCheck(request).decision();
+    }
+
+    /**
+     * Does the same as {@link #checkInMemory}, and keeps the limits that match an undecided request, so that {@link
+     * #finishChecks} need not match the request again.
+     */
+    default StartedCheck startCheck(RequestAttributes request) {
+        return () -> request;
+    }
+
+    /**
+     * Does the same as {@link #checkAll(List, Runnable)} for checks that were started. A check that already has a decision
+     * is not counted again. Each check must be finished at most once.
+     */
+    default List<Decision> finishChecks(List<StartedCheck> checks, Runnable meanwhile) {
+        return checkAll(checks.stream().map(StartedCheck::request).toList(), meanwhile);
     }
 
     /**

@@ -37,8 +37,8 @@ public final class RequestAttributes {
         this.path = builder.path;
         this.clientIp = builder.clientIp;
         this.principal = builder.principal;
-        this.headers = Map.copyOf(builder.headers);
-        this.query = Map.copyOf(builder.query);
+        this.headers = builder.headers.isEmpty() ? Map.of() : Map.copyOf(builder.headers);
+        this.query = builder.query.isEmpty() ? Map.of() : Map.copyOf(builder.query);
         this.otherHeaders = builder.otherHeaders;
         this.otherQuery = builder.otherQuery;
         this.preflight = builder.preflight;

@@ -156,9 +156,10 @@ final class LimitDecider {
     }
 
     private void askTogether(ActivePolicy active, String cluster, List<PendingDecision> requests, Runnable meanwhile) {
-        List<ScriptCall> calls = requests.stream()
-                .map(request -> LimitCall.count(request.next()))
-                .toList();
+        List<ScriptCall> calls = new ArrayList<>(requests.size());
+        for (PendingDecision request : requests) {
+            calls.add(LimitCall.count(request.next()));
+        }
         List<Object> replies = PipelinedCalls.eval(active.redis(cluster), calls, meanwhile);
         for (int i = 0; i < replies.size(); i++) {
             answer(active, requests.get(i), Mode.COUNT, replies.get(i));

@@ -53,14 +53,22 @@ final class LimitKey {
      * @param template the result of {@link #template}
      */
     static String subject(LimitEntry limit, RequestAttributes request, String template, Identity identity) {
+        List<KeyPart> key = limit.key();
+        if (key.size() == 1) {
+            return bounded(part(limit, key.get(0), request, template, identity));
+        }
         StringJoiner parts = new StringJoiner("|");
-        for (KeyPart part : limit.key()) {
-            parts.add(
-                    part.from() == KeyPart.Source.Claim
-                            ? claim(limit, part, request, identity)
-                            : written(part, value(part, request, template)));
+        for (KeyPart part : key) {
+            parts.add(part(limit, part, request, template, identity));
         }
         return bounded(parts.toString());
+    }
+
+    private static String part(
+            LimitEntry limit, KeyPart part, RequestAttributes request, String template, Identity identity) {
+        return part.from() == KeyPart.Source.Claim
+                ? claim(limit, part, request, identity)
+                : written(part, value(part, request, template));
     }
 
     /** Returns whether a token meets the conditions of a limit. {@link #template} checks all other conditions. */
@@ -196,6 +204,15 @@ final class LimitKey {
 
     /** Escapes the separator of parts and the braces of the key. */
     static String escape(String value) {
-        return value.replace("%", "%25").replace("|", "%7C").replace("{", "%7B").replace("}", "%7D");
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            if (c == '%' || c == '|' || c == '{' || c == '}') {
+                return value.replace("%", "%25")
+                        .replace("|", "%7C")
+                        .replace("{", "%7B")
+                        .replace("}", "%7D");
+            }
+        }
+        return value;
     }
 }

@@ -1,6 +1,7 @@
 package io.redtier.runtime.limit;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -8,12 +9,16 @@ import java.util.List;
  * segment; {@code **} stands for any number of segments, none included. Empty segments are skipped on both sides, so
  * that {@code //api/users/} is no way around a limit on {@code /api/users}. Immutable.
  */
-public record PathPattern(String text, List<String> segments) {
-    private static final String ANY_DEPTH = "**";
+public final class PathPattern {
+    private final Segment[] segments;
+
+    private PathPattern(Segment[] segments) {
+        this.segments = segments;
+    }
 
     /** @param text such as {@code /api/products/*} */
     public static PathPattern of(String text) {
-        return new PathPattern(text, List.copyOf(split(text)));
+        return new PathPattern(split(text).stream().map(Segment::of).toArray(Segment[]::new));
     }
 
     /** In time of the product of both lengths at most, since clients choose the path. */
@@ -28,10 +33,10 @@ public record PathPattern(String text, List<String> segments) {
         int afterAnyDepth = -1;
         int skippedTo = 0;
         while (from < parts.size()) {
-            if (at < segments.size() && segments.get(at).equals(ANY_DEPTH)) {
+            if (at < segments.length && segments[at].anyDepth) {
                 afterAnyDepth = ++at;
                 skippedTo = from;
-            } else if (at < segments.size() && matchesSegment(segments.get(at), parts.get(from))) {
+            } else if (at < segments.length && segments[at].matches(parts.get(from))) {
                 at++;
                 from++;
             } else if (afterAnyDepth >= 0) {
@@ -42,52 +47,57 @@ public record PathPattern(String text, List<String> segments) {
                 return false;
             }
         }
-        while (at < segments.size() && segments.get(at).equals(ANY_DEPTH)) {
+        while (at < segments.length && segments[at].anyDepth) {
             at++;
         }
-        return at == segments.size();
-    }
-
-    private static boolean matchesSegment(String pattern, String segment) {
-        if (pattern.startsWith("{") && pattern.endsWith("}")) {
-            return true;
-        }
-        int star = pattern.indexOf('*');
-        if (star < 0) {
-            return pattern.equals(segment);
-        }
-        int lastStar = pattern.lastIndexOf('*');
-        int ending = pattern.length() - lastStar - 1;
-        int from = star;
-        int end = segment.length() - ending;
-        if (from > end
-                || !segment.regionMatches(0, pattern, 0, star)
-                || !segment.regionMatches(end, pattern, lastStar + 1, ending)) {
-            return false;
-        }
-        // Each text between stars is taken at the first place where it stands: a later one could help no text after it.
-        while (star < lastStar) {
-            int next = pattern.indexOf('*', star + 1);
-            String text = pattern.substring(star + 1, next);
-            int at = segment.indexOf(text, from);
-            if (at < 0 || at + text.length() > end) {
-                return false;
-            }
-            from = at + text.length();
-            star = next;
-        }
-        return true;
+        return at == segments.length;
     }
 
     /** The segments with which it begins that stand for themselves alone. */
     List<String> names() {
-        int end = 0;
-        while (end < segments.size()
-                && !segments.get(end).contains("*")
-                && !segments.get(end).startsWith("{")) {
-            end++;
+        return Arrays.stream(segments)
+                .takeWhile(segment -> segment.texts.length == 1 && !segment.texts[0].startsWith("{"))
+                .map(segment -> segment.texts[0])
+                .toList();
+    }
+
+    /** One segment of a pattern, parsed once. */
+    private static final class Segment {
+        private final boolean anyDepth;
+        /** The texts before, between and after the stars. */
+        private final String[] texts;
+
+        private Segment(boolean anyDepth, String[] texts) {
+            this.anyDepth = anyDepth;
+            this.texts = texts;
         }
-        return segments.subList(0, end);
+
+        static Segment of(String text) {
+            boolean variable = text.startsWith("{") && text.endsWith("}");
+            return new Segment(text.equals("**"), (variable ? "*" : text).split("\\*", -1));
+        }
+
+        boolean matches(String part) {
+            int last = texts.length - 1;
+            if (last == 0) {
+                return texts[0].equals(part);
+            }
+            int from = texts[0].length();
+            int end = part.length() - texts[last].length();
+            if (from > end || !part.startsWith(texts[0]) || !part.endsWith(texts[last])) {
+                return false;
+            }
+            // Each text between stars is taken at the first place where it stands: a later one could help no text after
+            // it.
+            for (int i = 1; i < last; i++) {
+                int at = part.indexOf(texts[i], from);
+                from = at + texts[i].length();
+                if (at < 0 || from > end) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     /** What is between the slashes of a path. */

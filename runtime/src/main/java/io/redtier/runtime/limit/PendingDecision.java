@@ -22,7 +22,9 @@ final class PendingDecision {
 
     /** Those that are not decided yet. */
     static List<PendingDecision> open(List<PendingDecision> requests) {
-        return requests.stream().filter(request -> !request.isDecided()).toList();
+        List<PendingDecision> open = new ArrayList<>(requests);
+        open.removeIf(PendingDecision::isDecided);
+        return open;
     }
 
     boolean isDecided() {

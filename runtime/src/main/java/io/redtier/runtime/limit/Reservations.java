@@ -45,7 +45,18 @@ final class Reservations implements AutoCloseable {
     private volatile long activeUntil;
 
     /** Each document and each plan has its own {@link PreparedLimit}, so neither uses the tokens of another. */
-    private record Key(PreparedLimit limit, String subject) {}
+    private record Key(PreparedLimit limit, String subject) {
+        // The generated methods use method handles, which are not always inlined in the deep stack of a request.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key key && limit.equals(key.limit) && subject.equals(key.subject);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * limit.hashCode() + subject.hashCode();
+        }
+    }
 
     Reservations(PolicyStore policies, AsyncOperations operations, Time time) {
         this.policies = policies;

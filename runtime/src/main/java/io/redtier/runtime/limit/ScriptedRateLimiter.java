@@ -6,6 +6,7 @@ import io.redtier.runtime.Decision;
 import io.redtier.runtime.LimitExplanation;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.StartedCheck;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.LimitEntry;
@@ -16,6 +17,7 @@ import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RejectedKeys;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,8 @@ import java.util.function.Function;
 
 /** Finds the limits that apply to a request, and has the {@link LimitDecider} decide them. Thread-safe. */
 public final class ScriptedRateLimiter implements RateLimiter {
+    private static final Decision UNLIMITED = new Decision(true, false, List.of());
+
     private final PolicyStore policies;
     private final PreparedLimits prepared;
     private final DecisionMeters meters;
@@ -100,24 +104,52 @@ public final class ScriptedRateLimiter implements RateLimiter {
     }
 
     @Override
-    public Optional<Decision> checkInMemory(RequestAttributes request) {
-        InMemoryDecisions memory = decider.memory();
-        long now = memory.now();
-        if (!memory.isActive(now)) {
-            return Optional.empty();
-        }
+    public StartedCheck startCheck(RequestAttributes request) {
         ActivePolicy active = policies.current();
+        if (active.limits().isEmpty()) {
+            return MatchedRequest.decided(request, UNLIMITED);
+        }
         Identities.Lookup lookup = identities.of(active.document(), request);
         List<LimitCall> calls = matching(active, request, limit -> lookup.peek(limit.name()));
-        if (calls == null || GatewayTickets.isClaimed(active, request, calls)) {
-            return Optional.empty();
-        }
-        Decision decision = memory.decide(calls, !GatewayTickets.isNeeded(active, calls), now);
+        Decision decision = calls == null ? null : decideInMemory(active, request, calls);
         if (decision == null) {
-            return Optional.empty();
+            return new MatchedRequest(request, Optional.empty(), this, active, lookup, calls);
         }
         lookup.countPeeked();
-        return Optional.of(meters.count(decision));
+        return MatchedRequest.decided(request, meters.count(decision));
+    }
+
+    /** Returns null if Redis has to decide. */
+    private Decision decideInMemory(ActivePolicy active, RequestAttributes request, List<LimitCall> calls) {
+        if (calls.isEmpty()) {
+            return UNLIMITED;
+        }
+        InMemoryDecisions memory = decider.memory();
+        long now = memory.now();
+        return !memory.isActive(now) || GatewayTickets.isClaimed(active, request, calls)
+                ? null
+                : memory.decide(calls, !GatewayTickets.isNeeded(active, calls), now);
+    }
+
+    @Override
+    public List<Decision> finishChecks(List<StartedCheck> checks, Runnable meanwhile) {
+        ActivePolicy active = policies.current();
+        List<RequestAttributes> requests = new ArrayList<>(checks.size());
+        List<List<LimitCall>> matched = new ArrayList<>(checks.size());
+        for (StartedCheck check : checks) {
+            if (check.decision().isEmpty()) {
+                List<LimitCall> calls = check instanceof MatchedRequest known ? known.takeCalls(this, active) : null;
+                requests.add(check.request());
+                matched.add(calls == null ? matching(active, check.request()) : calls);
+            }
+        }
+        Iterator<Decision> decided =
+                checkAll(active, requests, matched, meanwhile).iterator();
+        List<Decision> decisions = new ArrayList<>(checks.size());
+        for (StartedCheck check : checks) {
+            decisions.add(check.decision().orElseGet(decided::next));
+        }
+        return decisions;
     }
 
     @Override
@@ -148,36 +180,23 @@ public final class ScriptedRateLimiter implements RateLimiter {
 
     @Override
     public List<Decision> checkAll(List<RequestAttributes> requests, Runnable meanwhile) {
-        Once errand = new Once(meanwhile);
         ActivePolicy active = policies.current();
         List<List<LimitCall>> matched = new ArrayList<>(requests.size());
         for (RequestAttributes request : requests) {
             matched.add(matching(active, request));
         }
+        return checkAll(active, requests, matched, meanwhile);
+    }
+
+    private List<Decision> checkAll(
+            ActivePolicy active, List<RequestAttributes> requests, List<List<LimitCall>> matched, Runnable meanwhile) {
+        Once errand = new Once(meanwhile);
         GatewayTickets.redeemAll(active, requests, matched);
         List<Decision> decisions = decider.checkAll(active, matched, errand);
         // Where there was nothing to ask, or no Redis to ask.
         errand.run();
         decisions.forEach(meters::count);
         return decisions;
-    }
-
-    /** What is run the first time alone. */
-    private static final class Once implements Runnable {
-        private final Runnable work;
-        private boolean done;
-
-        Once(Runnable work) {
-            this.work = work;
-        }
-
-        @Override
-        public void run() {
-            if (!done) {
-                done = true;
-                work.run();
-            }
-        }
     }
 
     Decision count(Decision decision) {

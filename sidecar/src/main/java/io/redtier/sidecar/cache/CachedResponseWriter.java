@@ -3,6 +3,7 @@ package io.redtier.sidecar.cache;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -10,6 +11,9 @@ import java.util.Locale;
 
 /** Sends cached responses to clients. For event loops. */
 final class CachedResponseWriter {
+    private static final CharSequence AGE = HttpHeaders.createOptimized("Age");
+    private static final CharSequence CACHE_STATUS = HttpHeaders.createOptimized(CacheStatus.NAME);
+
     private CachedResponseWriter() {}
 
     /**
@@ -41,8 +45,8 @@ final class CachedResponseWriter {
                 response.headers().add(name, stored.headers().get(i + 1));
             }
         }
-        response.headers().set("Age", Long.toString(Freshness.age(stored, now) / 1000));
-        response.headers().add(CacheStatus.NAME, status);
+        response.headers().set(AGE, Long.toString(Freshness.age(stored, now) / 1000));
+        response.headers().add(CACHE_STATUS, status);
         Future<Void> sent;
         if (notModified || stored.status() == 204) {
             sent = response.end();

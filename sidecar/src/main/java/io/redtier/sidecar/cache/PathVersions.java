@@ -3,10 +3,15 @@ package io.redtier.sidecar.cache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.CacheSteps.Found;
+import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Versions paths, to invalidate all responses of a path whatever their query and headers: those requested under another
@@ -16,15 +21,59 @@ final class PathVersions {
     private static final String NONE = "";
     private static final int MAX_CACHED = 10_000;
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final long MAX_AGE_NANOS = MAX_AGE.toNanos();
+    /** Leaves time for {@link PathVersionRefresher} to collect a batch, and for the round trip. */
+    private static final long REFRESH_AGE_NANOS = MAX_AGE_NANOS * 3 / 4;
     /** Longer than any request to the app that began under the previous version. */
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);
 
-    private final Cache<String, String> cached = Caffeine.newBuilder()
-            .maximumSize(MAX_CACHED)
-            .expireAfterWrite(MAX_AGE)
-            // Its upkeep is short, and to wake a thread for it would cost each request more.
-            .executor(Runnable::run)
-            .build();
+    private final LongSupplier nanoTime;
+    private final Cache<Key, Known> cached;
+
+    /** @param path see {@link ResponseKeys#bounded} */
+    private record Key(String cache, String path) {
+        String inCache() {
+            return ResponseKeys.ofBoundedPath(path);
+        }
+
+        // The generated methods use method handles, which are not always inlined in the deep stack of a request.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key key && cache.equals(key.cache) && path.equals(key.path);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * cache.hashCode() + path.hashCode();
+        }
+    }
+
+    /** The version of a path as this instance has last read or written it. Compared by identity. */
+    static final class Known {
+        private final Key key;
+        private final String id;
+        private final long since;
+        /** Two event loops may both set it, which costs one more read. */
+        private volatile boolean refreshing;
+
+        private Known(Key key, String id, long since) {
+            this.key = key;
+            this.id = id;
+            this.since = since;
+        }
+    }
+
+    PathVersions(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.cached = Caffeine.newBuilder()
+                .maximumSize(MAX_CACHED)
+                // Only frees memory. The age is checked at each use.
+                .expireAfterWrite(MAX_AGE.multipliedBy(2))
+                .ticker(nanoTime::getAsLong)
+                // Its upkeep is short, and to wake a thread for it would cost each request more.
+                .executor(Runnable::run)
+                .build();
+    }
 
     /** @throws RedisUnavailableException if Redis is */
     String current(CacheRule cacheRule, String path) {
@@ -36,7 +85,38 @@ final class PathVersions {
 
     /** The version if it is known without asking Redis, else null. */
     String cached(CacheRule cacheRule, String path) {
-        return cached.getIfPresent(cacheRule.name() + ResponseKeys.ofPathVersion(path));
+        return cached(cacheRule, path, null);
+    }
+
+    /** @param expiring is told once about a version that is about to expire, to pass it to {@link #refresh}; may be null */
+    String cached(CacheRule cacheRule, String path, BiConsumer<CacheRule, Known> expiring) {
+        Known known = cached.getIfPresent(key(cacheRule, path));
+        long age = known == null ? Long.MAX_VALUE : nanoTime.getAsLong() - known.since;
+        if (age >= MAX_AGE_NANOS) {
+            return null;
+        }
+        if (age >= REFRESH_AGE_NANOS && expiring != null && !known.refreshing) {
+            known.refreshing = true;
+            expiring.accept(cacheRule, known);
+        }
+        return known.id;
+    }
+
+    /** Reads versions again in one round trip. A version that cannot be read expires as usual. */
+    void refresh(CacheRule cacheRule, List<Known> versions) {
+        long asked = nanoTime.getAsLong();
+        List<String> keys = new ArrayList<>(versions.size());
+        versions.forEach(known -> keys.add(known.key.inCache()));
+        List<Read<ResponseCacheEntry>> reads = cacheRule.steps().findAll(keys, BatchLookup.MAX_VALUE_BYTES, true);
+        for (int i = 0; i < reads.size(); i++) {
+            Known old = versions.get(i);
+            if (reads.get(i).complete()) {
+                // Keeps a version that a change has put there meanwhile.
+                cached.asMap()
+                        .replace(
+                                old.key, old, new Known(old.key, id(reads.get(i).found()), asked));
+            }
+        }
     }
 
     /**
@@ -46,22 +126,35 @@ final class PathVersions {
      * @return the version
      */
     String remember(CacheRule cacheRule, String path, Found<ResponseCacheEntry> found) {
-        String version = found != null && found.value() instanceof PathVersion stored ? stored.id() : NONE;
+        long now = nanoTime.getAsLong();
+        Key key = key(cacheRule, path);
         // Rather one that a change has put there meanwhile.
-        String newer = cached.asMap().putIfAbsent(cacheRule.name() + ResponseKeys.ofPathVersion(path), version);
-        return newer == null ? version : newer;
+        return cached.asMap()
+                .merge(
+                        key,
+                        new Known(key, id(found), now),
+                        (present, read) -> now - present.since < MAX_AGE_NANOS ? present : read)
+                .id;
+    }
+
+    private static String id(Found<ResponseCacheEntry> found) {
+        return found != null && found.value() instanceof PathVersion stored ? stored.id() : NONE;
+    }
+
+    private static Key key(CacheRule cacheRule, String path) {
+        return new Key(cacheRule.name(), ResponseKeys.bounded(path));
     }
 
     /** Invalidates all responses of a path. */
     void renew(CacheRule cacheRule, String path) {
-        String key = ResponseKeys.ofPathVersion(path);
+        Key key = key(cacheRule, path);
         String version = UUID.randomUUID().toString();
         cacheRule
                 .steps()
                 .put(
-                        key,
+                        key.inCache(),
                         new PathVersion(version),
                         cacheRule.policy().ttl().multipliedBy(2).plus(LONGEST_LOAD));
-        cached.put(cacheRule.name() + key, version);
+        cached.put(key, new Known(key, version, nanoTime.getAsLong()));
     }
 }

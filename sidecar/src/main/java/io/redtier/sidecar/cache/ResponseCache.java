@@ -74,6 +74,7 @@ public final class ResponseCache {
         private final CacheContext cacheContext;
         private final BiConsumer<HttpServerRequest, ProxyInterceptor> forward;
         private final CachingHandler cachingHandler;
+        private final PathVersionRefresher refresher;
 
         Lookups(
                 CacheRules cacheRules,
@@ -84,6 +85,7 @@ public final class ResponseCache {
             this.cacheContext = cacheContext;
             this.forward = forward;
             this.cachingHandler = cachingHandler;
+            this.refresher = new PathVersionRefresher(cacheContext);
         }
 
         /**
@@ -105,7 +107,7 @@ public final class ResponseCache {
             if (prepared.kind != CacheRequest.Kind.LOOKUP) {
                 return prepared;
             }
-            CacheMatch inMemory = cacheContext.responseStore().findInMemory(prepared.cacheRequest);
+            CacheMatch inMemory = cacheContext.responseStore().findInMemory(prepared.cacheRequest, refresher);
             return inMemory == null ? null : new Prepared(prepared.cacheRequest, prepared.kind, inMemory);
         }
 

@@ -51,13 +51,10 @@ public final class ResponseKeys {
      * @param query     as it was sent, or null
      */
     public static String base(String authority, String path, String query, MultiMap headers) {
-        StringBuilder key = new StringBuilder(authority.toLowerCase(Locale.ROOT));
-        key.append(path);
-        if (query != null) {
-            key.append('?').append(query);
-        }
+        String host = authority.toLowerCase(Locale.ROOT);
+        String url = bounded(query == null ? host + path : host + path + '?' + query);
         String proxies = proxies(headers);
-        return bounded(key.toString()) + (proxies.isEmpty() ? "" : '#' + hash(proxies));
+        return proxies.isEmpty() ? url : url + '#' + hash(proxies);
     }
 
     /** The key of a response that varies by these headers. */
@@ -75,7 +72,12 @@ public final class ResponseKeys {
 
     /** The key of a {@link PathVersion}. */
     static String ofPathVersion(String path) {
-        return "#" + bounded(path);
+        return ofBoundedPath(bounded(path));
+    }
+
+    /** The key of a {@link PathVersion}, from the result of {@link #bounded}. */
+    static String ofBoundedPath(String bounded) {
+        return "#" + bounded;
     }
 
     private static String value(MultiMap headers, String name) {
@@ -101,7 +103,8 @@ public final class ResponseKeys {
         return values.toString();
     }
 
-    private static String bounded(String text) {
+    /** Returns the text, or its hash if the text is too long or has characters that a key must not have. */
+    static String bounded(String text) {
         return text.length() <= MAX_PLAIN_LENGTH && isPlain(text) ? text : "#" + hash(text);
     }
 

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ public final class ResponseStore {
     /** What is stored is a third longer than the body, and both are there for a moment. */
     private static final long COPIES = 2;
 
-    private final PathVersions pathVersions = new PathVersions();
+    private final PathVersions pathVersions = new PathVersions(System::nanoTime);
     private final BodyMemoryBudget bodyMemoryBudget;
     /** {@code Vary} headers by URL: spares the round trip for the {@link VaryPointer}. */
     private final Cache<String, List<String>> varyByUrl = Caffeine.newBuilder()
@@ -153,10 +154,14 @@ public final class ResponseStore {
         }
     }
 
-    /** The response that this process has in its memory; null: {@link #find} has to look it up. Waits for nothing. */
-    CacheMatch findInMemory(CacheRequest cacheRequest) {
+    /**
+     * The response that this process has in its memory; null: {@link #find} has to look it up. Waits for nothing.
+     *
+     * @param expiring is told if the version of the path should be passed to {@link #refresh} soon
+     */
+    CacheMatch findInMemory(CacheRequest cacheRequest, BiConsumer<CacheRule, PathVersions.Known> expiring) {
         CacheRule cacheRule = cacheRequest.cacheRule();
-        String pathVersion = pathVersions.cached(cacheRule, cacheRequest.path());
+        String pathVersion = pathVersions.cached(cacheRule, cacheRequest.path(), expiring);
         if (pathVersion == null) {
             return null;
         }
@@ -167,9 +172,15 @@ public final class ResponseStore {
                 : null;
     }
 
+    /** Reads the versions of paths again before they expire. */
+    void refresh(CacheRule cacheRule, List<PathVersions.Known> versions) {
+        pathVersions.refresh(cacheRule, versions);
+    }
+
     /** Where a response is, if the headers by which it varies are known. */
     private CacheMatch expected(CacheRequest cacheRequest) {
-        List<String> vary = union(cacheRequest.cacheRule().vary(), varyByUrl.getIfPresent(url(cacheRequest)));
+        List<String> learned = varyByUrl.estimatedSize() == 0 ? null : varyByUrl.getIfPresent(url(cacheRequest));
+        List<String> vary = union(cacheRequest.cacheRule().vary(), learned);
         return new CacheMatch(
                 ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers()), vary, null, null, 0);
     }

@@ -5,6 +5,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitProblem;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.StartedCheck;
 import io.redtier.sidecar.check.CallStatistics.Result;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.http.RequestBatcher;
@@ -36,8 +37,7 @@ public final class Checker {
     private final CheckBudget budget;
     private final RequestBatcher<PendingCheck, Outcome> batcher;
 
-    private record PendingCheck(
-            RequestAttributes attributes, int units, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
+    private record PendingCheck(StartedCheck started, int units, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
 
     private record Outcome(Verdict verdict, long delayMillis) {}
 
@@ -84,10 +84,9 @@ public final class Checker {
                             ? allowUncounted()
                             : rejectMalformed(e.getMessage()));
         }
-        if (!limiter.isLimited(attributes)) {
-            return Future.succeededFuture(allowUncounted());
-        }
-        Decision known = limiter.checkInMemory(attributes).orElse(null);
+        batcher.noteArrival();
+        StartedCheck started = limiter.startCheck(attributes);
+        Decision known = started.decision().orElse(null);
         if (known != null) {
             statistics.count(known.allowed() ? Result.ALLOWED : Result.REJECTED);
             return Future.succeededFuture(outcome(known, Verdict.NO_TICKET).verdict());
@@ -98,7 +97,7 @@ public final class Checker {
             return Future.succeededFuture(enforced ? rejectOverloaded() : allowUncounted());
         }
         Promise<Verdict> verdict = Promise.promise();
-        batcher.send(new PendingCheck(attributes, units, abandoned, verdict));
+        batcher.send(new PendingCheck(started, units, abandoned, verdict));
         return verdict.future();
     }
 
@@ -146,7 +145,7 @@ public final class Checker {
 
     private List<Outcome> decide(List<PendingCheck> checks) {
         List<Decision> decisions =
-                limiter.checkAll(checks.stream().map(PendingCheck::attributes).toList());
+                limiter.finishChecks(checks.stream().map(PendingCheck::started).toList(), () -> {});
         List<String> tickets = limiter.issueTickets(decisions);
         List<Outcome> outcomes = new ArrayList<>(checks.size());
         for (int i = 0; i < checks.size(); i++) {

@@ -2,9 +2,11 @@ package io.redtier.sidecar.http;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.impl.ContextInternal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -13,8 +15,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Batches requests of an event loop for worker threads, which may wait for Redis. What comes while a batch is in flight goes
  * together in the next one, which is sent when it is at least half as large: under load that spares nearly all changes of
- * threads and round trips while the event loop, the workers and Redis all have something to do; without load nothing waits. A
- * slow batch delays others by {@link #MAX_DELAY_MILLIS} at most. For one event loop.
+ * threads and round trips while the event loop, the workers and Redis all have something to do; without load nothing waits.
+ * While further requests keep arriving, a small batch waits for them, because a round trip costs more CPU time than several
+ * decisions. A slow batch delays others by {@link #MAX_DELAY_MILLIS} at most. For one event loop.
  *
  * @param <Q> a request
  * @param <A> its result
@@ -26,6 +29,11 @@ public final class RequestBatcher<Q, A> {
 
     private static final int MAX_IN_FLIGHT = 4;
     private static final long MAX_DELAY_MILLIS = 2;
+    private static final long NO_TIMER = -1;
+    /** A batch of this size waits for no further requests. */
+    private static final int LARGE_BATCH = 16;
+    /** A small batch waits for further requests no longer than this. */
+    private static final long MAX_COLLECT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Vertx vertx;
     private final WorkerExecutor workers;
@@ -37,7 +45,11 @@ public final class RequestBatcher<Q, A> {
     private int lastSize;
 
     private boolean flushing;
-    private boolean timed;
+    private long timer = NO_TIMER;
+    /** When the first of the waiting requests arrived. */
+    private long waitingSince;
+    /** Whether a request has arrived since {@link #collect} last ran. */
+    private boolean arrived;
 
     /**
      * @param work returns a result for each request, in their order, on a worker thread
@@ -50,26 +62,51 @@ public final class RequestBatcher<Q, A> {
         this.then = then;
     }
 
+    /** Notes that the event loop has received a request, whether or not that request will be sent. */
+    public void noteArrival() {
+        arrived = true;
+    }
+
     public void send(Q request) {
+        if (waiting.isEmpty()) {
+            waitingSince = System.nanoTime();
+        }
         waiting.add(request);
-        if (flushing) {
+        schedule();
+    }
+
+    private void schedule() {
+        if (flushing || waiting.isEmpty()) {
             return;
         }
         if (inFlight == 0 || inFlight < MAX_IN_FLIGHT && waiting.size() >= lastSize / 2) {
             flushing = true;
             // After all that has come by now.
-            vertx.runOnContext(now -> flush());
-        } else if (!timed) {
-            timed = true;
-            vertx.setTimer(MAX_DELAY_MILLIS, late -> {
-                timed = false;
-                flush();
-            });
+            vertx.runOnContext(now -> collect());
+        } else if (timer == NO_TIMER) {
+            timer = vertx.setTimer(MAX_DELAY_MILLIS, late -> flush());
+        }
+    }
+
+    /** Sends the waiting requests as soon as one pass of the event loop has brought no further request. */
+    private void collect() {
+        if (arrived && waiting.size() < LARGE_BATCH && System.nanoTime() - waitingSince < MAX_COLLECT_NANOS) {
+            arrived = false;
+            ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
+            // Unlike an ordinary task, a scheduled one runs after the event loop has polled its connections again.
+            var unused =
+                    context.nettyEventLoop().schedule(() -> context.dispatch(this::collect), 0, TimeUnit.NANOSECONDS);
+        } else {
+            flushing = false;
+            flush();
         }
     }
 
     private void flush() {
-        flushing = false;
+        if (timer != NO_TIMER) {
+            vertx.cancelTimer(timer);
+            timer = NO_TIMER;
+        }
         while (!waiting.isEmpty() && inFlight < MAX_IN_FLIGHT) {
             List<Q> batch = new ArrayList<>(waiting.subList(0, Math.min(waiting.size(), MAX_BATCH)));
             waiting = new ArrayList<>(waiting.subList(batch.size(), waiting.size()));
@@ -87,7 +124,7 @@ public final class RequestBatcher<Q, A> {
                 for (int i = 0; i < results.size(); i++) {
                     complete(batch.get(i), results.get(i));
                 }
-                flush();
+                schedule();
             });
         }
     }

@@ -5,6 +5,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitProblem;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.StartedCheck;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Forwarding;
@@ -17,11 +18,9 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +37,6 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
      * rejected ones would reach it.
      */
     private static final long UNTHROTTLED_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final Decision UNLIMITED = new Decision(true, false, List.of());
 
     private final Vertx vertx;
     private final RateLimiter limiter;
@@ -88,61 +85,71 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         }
         // Nothing of the body is read before it is clear who gets it.
         request.pause();
-        Decision decision = limiter.isLimited(attributes)
-                ? limiter.checkInMemory(attributes).orElse(null)
-                : UNLIMITED;
-        Object prepared = decision != null && decision.allowed() ? next.prepareNow(request) : null;
-        if (prepared != null && decision.limits().isEmpty()) {
+        requestBatcher.noteArrival();
+        StartedCheck check = limiter.startCheck(attributes);
+        Decision decision = check.decision().orElse(null);
+        if (decision != null && !decision.allowed()) {
+            apply(request, new Outcome(decision, null));
+            return;
+        }
+        Object prepared = next.prepareNow(request);
+        if (decision == null || prepared == null) {
+            requestBatcher.send(new PendingRequest(request, check, prepared));
+        } else if (decision.limits().isEmpty()) {
             next.handle(request, prepared);
-        } else if (prepared != null || (decision != null && !decision.allowed())) {
-            apply(request, new Outcome(decision, prepared));
         } else {
-            requestBatcher.send(new PendingRequest(request, attributes, decision));
+            apply(request, new Outcome(decision, prepared));
         }
     }
 
-    /** @param decision null if Redis has to decide */
-    private record PendingRequest(HttpServerRequest request, RequestAttributes attributes, Decision decision) {}
+    /** @param prepared what the next handler has prepared on the event loop, or null */
+    private record PendingRequest(HttpServerRequest request, StartedCheck check, Object prepared) {}
 
     /** @param prepared what the next handler has prepared, or null */
     private record Outcome(Decision decision, Object prepared) {}
 
     private List<Outcome> decide(List<PendingRequest> pending) {
-        List<RequestAttributes> attributes = pending.stream()
-                .filter(one -> one.decision() == null)
-                .map(PendingRequest::attributes)
-                .toList();
+        List<StartedCheck> checks = new ArrayList<>(pending.size());
         Object[] prepared = new Object[pending.size()];
+        for (int i = 0; i < prepared.length; i++) {
+            checks.add(pending.get(i).check());
+            prepared[i] = pending.get(i).prepared();
+        }
         boolean early = System.nanoTime() - lastThrottled >= UNTHROTTLED_NANOS;
-        List<Decision> checked = limiter.checkAll(attributes, () -> {
+        List<Decision> decisions = limiter.finishChecks(checks, () -> {
             if (early) {
                 prepare(pending, prepared, i -> true);
             }
         });
-        Iterator<Decision> nextChecked = checked.iterator();
-        List<Decision> decisions = new ArrayList<>(pending.size());
-        pending.forEach(one -> decisions.add(one.decision() == null ? nextChecked.next() : one.decision()));
-        if (!checked.stream().allMatch(RateLimitHandler::passes)) {
-            lastThrottled = System.nanoTime();
-        }
         if (!early) {
             prepare(pending, prepared, i -> passes(decisions.get(i)));
         }
         List<Outcome> outcomes = new ArrayList<>(pending.size());
         for (int i = 0; i < prepared.length; i++) {
+            if (!passes(decisions.get(i))) {
+                lastThrottled = System.nanoTime();
+            }
             outcomes.add(new Outcome(decisions.get(i), prepared[i]));
         }
         return outcomes;
     }
 
-    /** A failure there must not undo the decisions. */
+    /** Prepares the selected requests that are not prepared yet. A failure there must not undo the decisions. */
     private void prepare(List<PendingRequest> pending, Object[] prepared, IntPredicate which) {
-        int[] indices = IntStream.range(0, prepared.length).filter(which).toArray();
+        int[] indices = new int[prepared.length];
+        List<HttpServerRequest> requests = new ArrayList<>();
+        for (int i = 0; i < prepared.length; i++) {
+            if (prepared[i] == null && which.test(i)) {
+                indices[requests.size()] = i;
+                requests.add(pending.get(i).request());
+            }
+        }
+        if (requests.isEmpty()) {
+            return;
+        }
         try {
-            List<Object> found = next.prepare(IntStream.of(indices)
-                    .mapToObj(i -> pending.get(i).request())
-                    .toList());
-            for (int i = 0; i < indices.length; i++) {
+            List<Object> found = next.prepare(requests);
+            for (int i = 0; i < requests.size(); i++) {
                 prepared[indices[i]] = found.get(i);
             }
         } catch (RuntimeException e) {

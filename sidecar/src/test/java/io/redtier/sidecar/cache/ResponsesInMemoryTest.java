@@ -51,12 +51,12 @@ class ResponsesInMemoryTest {
     @Test
     void oneIsUsedOnceTheVersionOfItsPathIsKnown() {
         CacheRequest cacheRequest = cacheRequest();
-        assertThat(responseStore.findInMemory(cacheRequest)).isNull();
+        assertThat(responseStore.findInMemory(cacheRequest, null)).isNull();
         assertThat(calls).isEmpty();
 
         responseStore.findAll(List.of(cacheRequest));
         calls.clear();
-        ResponseStore.CacheMatch match = responseStore.findInMemory(cacheRequest);
+        ResponseStore.CacheMatch match = responseStore.findInMemory(cacheRequest, null);
         assertThat(match.response()).isSameAs(inMemory);
         assertThat(calls).as("nothing that waits").containsExactly("findNear");
     }
@@ -66,8 +66,8 @@ class ResponsesInMemoryTest {
         CacheRequest cacheRequest = cacheRequest();
         responseStore.findAll(List.of(cacheRequest));
         inMemory = new ResponseCacheEntry.VaryPointer(List.of("accept-language"));
-        assertThat(responseStore.findInMemory(cacheRequest)).isNull();
+        assertThat(responseStore.findInMemory(cacheRequest, null)).isNull();
         inMemory = null;
-        assertThat(responseStore.findInMemory(cacheRequest)).isNull();
+        assertThat(responseStore.findInMemory(cacheRequest, null)).isNull();
     }
 }
