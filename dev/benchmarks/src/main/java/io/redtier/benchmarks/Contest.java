@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -23,6 +24,7 @@ public final class Contest {
     private final String name;
     private final int threads;
     private final Map<String, Operation> contestants = new LinkedHashMap<>();
+    private final Map<String, Function<Duration, Outcome>> turns = new LinkedHashMap<>();
     private final Map<String, List<Outcome>> outcomes = new LinkedHashMap<>();
 
     /** @param threads how many drive each contestant */
@@ -41,7 +43,13 @@ public final class Contest {
 
     /** Adds one; its name is what {@link #ratio} and {@link #median} are asked with. */
     public Contest with(String contestant, Operation operation) {
+        return with(contestant, operation, slice -> Load.run(operation, threads, slice));
+    }
+
+    /** Adds one that measures its own turns. The operation is only used to warm up. */
+    public Contest with(String contestant, Operation operation, Function<Duration, Outcome> turn) {
         contestants.put(contestant, operation);
+        turns.put(contestant, turn);
         return this;
     }
 
@@ -51,7 +59,7 @@ public final class Contest {
         List<String> order = new ArrayList<>(contestants.keySet());
         for (int round = 0; round < effort.rounds(); round++) {
             order.forEach(contestant -> outcomes.computeIfAbsent(contestant, unused -> new ArrayList<>())
-                    .add(Load.run(contestants.get(contestant), threads, effort.slice())));
+                    .add(turns.get(contestant).apply(effort.slice())));
             // Else each would always come after the same one, and with the machine as that one leaves it.
             Collections.rotate(order, 1);
         }

@@ -33,6 +33,20 @@ public final class HttpConnections implements Operation, AutoCloseable {
 
     private record Connection(Socket socket, InputStream in) {}
 
+    /** Takes no lock for each byte, which would make the client's cost depend on the length of the headers. */
+    @SuppressWarnings("InputStreamSlowMultibyteRead") // BufferedInputStream implements it.
+    private static final class Responses extends BufferedInputStream {
+        Responses(InputStream in) {
+            super(in, 8192);
+        }
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+        public int read() throws IOException {
+            return pos < count ? buf[pos++] & 0xff : super.read();
+        }
+    }
+
     @Override
     public void run(int random) throws IOException {
         get(path + random % paths, "user-" + random % 100);
@@ -65,7 +79,7 @@ public final class HttpConnections implements Operation, AutoCloseable {
         if (connection == null) {
             Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
             socket.setTcpNoDelay(true);
-            connection = new Connection(socket, new BufferedInputStream(socket.getInputStream(), 8192));
+            connection = new Connection(socket, new Responses(socket.getInputStream()));
         }
         boolean kept = false;
         try {

@@ -72,6 +72,10 @@ public final class RedisProcess implements AutoCloseable {
         return LOOPBACK;
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     public int port() {
         return port;
     }

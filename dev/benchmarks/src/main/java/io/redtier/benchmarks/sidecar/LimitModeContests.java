@@ -12,9 +12,12 @@ import io.redtier.benchmarks.sidecar.Servers.Server;
 import io.redtier.runtime.document.LimitEntry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 
@@ -29,6 +32,12 @@ final class LimitModeContests {
     private static final String RESERVED = "reserved";
     private static final String FORWARDED = "/limited/";
     private static final String NEAR = "/near/";
+    /** While the other contestants have their turns, all subjects become quiet. They are busy again after a second. */
+    private static final Duration LEAD_IN = Duration.ofSeconds(1);
+
+    private static final Duration WARM_UP_PASS = Duration.ofSeconds(4);
+    /** The share of a core below which the JIT compiler counts as idle. */
+    private static final double WARM = 0.05;
 
     private final Report report;
     private final RedisProcess redis;
@@ -48,60 +57,91 @@ final class LimitModeContests {
      * Runs all comparisons. One sidecar has both limits, and the path selects the limit.
      *
      * @param nginx null leaves out the responses from the near cache
-     * @param warmUp for how long each sidecar gets requests before the first comparison
+     * @param warmUp for how long at most the sidecar without policies gets requests before the first comparison. The other
+     *     sidecar has more code to compile, and gets twice as long
      */
     void run(Servers servers, Server app, Server nginx, Duration warmUp) throws IOException {
         Map<String, LimitEntry> limits =
                 Map.of(EXACT, limit(EXACT), RESERVED, limit(RESERVED).withReservation(new LimitEntry.Reservation(5)));
-        Server bareServer = servers.sidecar("modes-bare", app, null);
-        Server server = servers.sidecar("modes", app, SidecarPolicies.document(redis, limits));
-        try (HttpConnections bare = new HttpConnections(bareServer.port(), "", 1);
-                HttpConnections sidecar = new HttpConnections(server.port(), "", 1);
-                HttpConnections other = nginx == null ? null : new HttpConnections(nginx.port(), "", 1)) {
-            Load.run(requests(bare, FORWARDED + EXACT, this::skewed), THREADS, warmUp);
-            List<Operation> all = List.of(
-                    requests(sidecar, FORWARDED + EXACT, this::skewed),
-                    requests(sidecar, FORWARDED + RESERVED, this::skewed),
-                    requests(sidecar, NEAR + EXACT, this::skewed),
-                    requests(sidecar, NEAR + RESERVED, this::skewed));
-            Load.run(
-                    random -> all.get(random % all.size()).run(random / all.size()),
-                    THREADS,
-                    warmUp.multipliedBy(3).dividedBy(2));
-            for (String subjects : List.of("one", "skewed")) {
-                IntSupplier subject = subjects.equals("one") ? () -> 0 : this::skewed;
-                compare(subjects + "-bare", FORWARDED, subject, sidecar, "sidecar without policies", bare, OF_BARE);
-                if (other != null) {
-                    compare(subjects + "-near-nginx", NEAR, subject, sidecar, "nginx", other, OF_NGINX);
-                }
+        try (Proxy bare = new Proxy("sidecar without policies", servers.sidecar("modes-bare", app, null), app);
+                Proxy sidecar = new Proxy(
+                        "sidecar", servers.sidecar("modes", app, SidecarPolicies.document(redis, limits)), app);
+                Proxy other = nginx == null ? null : new Proxy("nginx", nginx, app)) {
+            Map<String, IntSupplier> populations = new TreeMap<>(Map.of("one", () -> 0, "skewed", this::skewed));
+            List<Operation> all = new ArrayList<>();
+            for (String path : List.of(FORWARDED + EXACT, FORWARDED + RESERVED, NEAR + EXACT, NEAR + RESERVED)) {
+                populations.values().forEach(subject -> all.add(sidecar.requests(path, subject)));
             }
+            warmUp(bare, List.of(bare.requests(FORWARDED + EXACT, this::skewed)), warmUp);
+            warmUp(sidecar, all, warmUp.multipliedBy(2));
+            populations.forEach((subjects, subject) -> {
+                compare(subjects + "-bare", FORWARDED, subject, sidecar, bare, OF_BARE);
+                if (other != null) {
+                    compare(subjects + "-near-nginx", NEAR, subject, sidecar, other, OF_NGINX);
+                }
+            });
         }
     }
 
-    private void compare(
-            String name,
-            String path,
-            IntSupplier subject,
-            HttpConnections sidecar,
-            String peerName,
-            HttpConnections peer,
-            double goal) {
-        Operation reserved = requests(sidecar, path + RESERVED, subject);
-        Contest contest = new Contest("limits: " + name, THREADS)
-                .with(peerName, requests(peer, path + EXACT, subject))
-                .with(EXACT, requests(sidecar, path + EXACT, subject))
-                .with(RESERVED, reserved)
-                .run(effort);
-        report.raw(contest);
+    /** Sends each kind of request in turn, until the sidecar's JIT compiler is nearly idle. */
+    private void warmUp(Proxy proxy, List<Operation> operations, Duration longest) {
+        long start = System.nanoTime();
+        double compiling;
+        do {
+            long before = CpuTimes.ofThreads(proxy.pids.proxy(), CpuTimes.COMPILERS);
+            operations.forEach(one -> Load.run(one, THREADS, WARM_UP_PASS.dividedBy(operations.size())));
+            compiling = (CpuTimes.ofThreads(proxy.pids.proxy(), CpuTimes.COMPILERS) - before)
+                    * 1e3
+                    / WARM_UP_PASS.toNanos();
+        } while (compiling > WARM && System.nanoTime() - start < longest.toNanos());
+        report.say(
+                "warmed up the %s for %.0f s; its compiler last used %.2f of a core",
+                proxy.name, (System.nanoTime() - start) / 1e9, compiling);
+    }
+
+    private void compare(String name, String path, IntSupplier subject, Proxy sidecar, Proxy peer, double goal) {
+        Contest contest = new Contest("limits: " + name, THREADS);
+        Operation reserved = sidecar.requests(path + RESERVED, subject);
+        Map<String, MeteredTurns> turns = new LinkedHashMap<>();
+        turns.put(peer.name, peer.turns(peer.requests(path + EXACT, subject), Duration.ZERO));
+        turns.put(EXACT, sidecar.turns(sidecar.requests(path + EXACT, subject), Duration.ZERO));
+        turns.put(RESERVED, sidecar.turns(reserved, LEAD_IN));
+        turns.forEach((contestant, metered) -> contest.with(contestant, metered.operation(), metered));
+        report.raw(contest.run(effort));
+        report.say("%s", MeteredTurns.HEADING);
+        turns.forEach((contestant, metered) -> report.say("%s", metered.describe(contestant)));
+        Load.run(reserved, THREADS, LEAD_IN);
         report.say(
                 "  script calls per 1000 requests with reservation: %.1f",
                 1000 * redis.scriptCallsPerOperation(reserved, THREADS, effort.slice()));
-        report.add("sidecar-exact-" + name, contest, EXACT, peerName, null);
-        report.add("sidecar-reserved-" + name, contest, RESERVED, peerName, goal);
+        report.add("sidecar-exact-" + name, contest, EXACT, peer.name, goal);
+        report.add("sidecar-reserved-" + name, contest, RESERVED, peer.name, goal);
     }
 
-    private static Operation requests(HttpConnections connections, String path, IntSupplier subject) {
-        return random -> connections.get(path + "-" + random % PATHS, "user-" + subject.getAsInt());
+    /** A proxy, and the connections to it. */
+    private final class Proxy implements AutoCloseable {
+        private final String name;
+        private final MeteredTurns.Pids pids;
+        private final HttpConnections connections;
+
+        Proxy(String name, Server server, Server app) {
+            this.name = name;
+            this.pids = new MeteredTurns.Pids(server.pid(), redis.pid(), app.pid());
+            this.connections = new HttpConnections(server.port(), "", 1);
+        }
+
+        Operation requests(String path, IntSupplier subject) {
+            return random -> connections.get(path + "-" + random % PATHS, "user-" + subject.getAsInt());
+        }
+
+        MeteredTurns turns(Operation operation, Duration leadIn) {
+            return new MeteredTurns(operation, THREADS, leadIn, pids);
+        }
+
+        @Override
+        public void close() throws IOException {
+            connections.close();
+        }
     }
 
     private int skewed() {

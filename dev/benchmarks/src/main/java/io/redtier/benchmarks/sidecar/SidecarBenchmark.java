@@ -116,7 +116,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
             if (only != Part.TOKENS) {
                 new LimitModeContests(
                                 report, redis, new Effort(Duration.ofMillis(500), effort.rounds(), effort.slice()))
-                        .run(servers, app, other, Duration.ofSeconds(quick ? 18 : 40));
+                        .run(servers, app, other, Duration.ofSeconds(quick ? 24 : 60));
             }
             if (only != Part.LIMITS) {
                 TokenContests tokens = new TokenContests(report, servers, app, redis);
