@@ -15,6 +15,9 @@ is_lowered() {
 restore_down_after() {
   set +e
   while sleep 20 && kill -0 $$; do
+    # The shell reads byte by byte, and the file grows with the number of users.
+    if [ "$run/down-after-checked" -nt "$conf" ]; then continue; fi
+    echo > "$run/down-after-checked"
     # The pause lets a failover start for which the value was lowered just now.
     while is_lowered && sleep 3 && kill -0 $$ && is_lowered; do
       read_line "$auth/password" # may have been rotated

@@ -63,15 +63,19 @@ class DeletionIT {
 
     @Test
     void aNodeThatWaitsForAFailoverEndsWhenItIsToldTo() {
-        ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "waits", """
+        String spec = """
                 mode: Sentinel
                 version: "7.0"
                 replicas: 1
                 sentinel: {downAfter: 5m}
                 memory: {maxMemory: 64Mi}
-                """);
+                """;
+        ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "waits", spec);
         shop.awaitHealthy();
         String primary = shop.status().getCurrentPrimary();
+        // Otherwise the operator lowers downAfter, and the wait is over too soon.
+        shop.apply(spec + "paused: true\n");
+        shop.awaitCondition("Progressing", "False", "Paused");
         kubernetes.processes(shop.namespace(), primary).forEach(ProcessHandle::destroyForcibly);
         await("the primary has come back and waits for its replica to be promoted")
                 .atMost(ClusterUnderTest.PATIENCE)
