@@ -188,12 +188,17 @@ bench_reaction() {
 
 bench_idle() {
   local options=()
-  while [ "${1:-}" = --clusters ] || [ "${1:-}" = --seconds ]; do
-    [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || usage_error "bench idle: $1 needs a number from 1 to 9999"
-    options+=("$1" "$2")
+  while [ $# -gt 0 ]; do
+    case "$1" in
+      --clusters | --seconds)
+        [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || usage_error "bench idle: $1 needs a number from 1 to 9999"
+        options+=("$1" "$2")
+        ;;
+      --json) json_option "bench idle" "${@:1:2}" ;;
+      *) usage_error "bench idle: unknown option '$1'; use --clusters N, --seconds N or --json FILE" ;;
+    esac
     shift 2
   done
-  json_option "bench idle" "$@"
   ensure_tools
   ensure_redis_exporter
   bench_inside rediscluster.IdleBenchmark "${options[@]}"

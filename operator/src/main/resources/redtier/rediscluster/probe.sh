@@ -20,10 +20,15 @@ infrequent=${3:-}
 
 served="$run/served" # when it last said so
 trusted=${REDTIER_TRUST_SECONDS:-10}
-read_line /proc/uptime
-now=${line%%.*}
-uptime=${line%% *}
-uptime=${uptime%.*}${uptime#*.} # hundredths of a second
+silent="$run/silent-since"
+
+# Sets $uptime, in hundredths of a second, and fails without a clock. The 1 keeps a fraction such as 08 from being read as octal.
+read_uptime() {
+  read_line /proc/uptime
+  line=${line%% *} uptime=0
+  [ -n "$line" ] && uptime=$((${line%.*} * 100 + 1${line#*.} - 100))
+}
+if read_uptime; then now=$((uptime / 100)); else now=; fi
 
 # served_within SECONDS: whether Redis said so that lately.
 served_within() {
@@ -47,6 +52,11 @@ is_sign_of_life() {
   esac
 }
 
+# The readiness probe calls this too, because it sees the replies between two liveness probes.
+end_silence() {
+  [ ! -e "$silent" ] || rm -f "$silent" || true
+}
+
 # Whether this pod's Redis uses the processor, or waits for that or for a disk. One that hangs for good sleeps.
 is_at_work() {
   for process in /proc/[0-9]*; do
@@ -59,9 +69,8 @@ is_at_work() {
 }
 
 if [ "$1" = live ]; then
-  silent="$run/silent-since"
   if [ -e "$run/waiting" ] || served_within $((trusted * 2)) || is_sign_of_life "$(reply probe "$POD_IP" "$port" PING 2>&1)"; then
-    [ ! -e "$silent" ] || rm -f "$silent"
+    end_silence
     exit 0
   fi
   now=$(date +%s)
@@ -101,6 +110,7 @@ keep_open() {
 }
 
 stays_ready() {
+  end_silence
   echo "$now" >"$served" || true
   exit 0
 }
@@ -112,9 +122,7 @@ serves() {
 
 # Replaces this process with another check, unless the deadline has passed.
 check_again() {
-  read_line /proc/uptime
-  line=${line%% *}
-  [ -n "$line" ] && [ "${line%.*}${line#*.}" -lt "$deadline" ] || return 0
+  read_uptime && [ "$uptime" -lt "$deadline" ] || return 0
   case $attempt in 1) sleep 0.1 ;; 2) sleep 0.2 ;; 3) sleep 0.4 ;; *) sleep 0.75 ;; esac
   exec /bin/sh "$0" ready "$component" infrequent "$deadline" $((attempt + 1))
 }
@@ -127,6 +135,7 @@ is_following() {
 
 # unready ANSWER WHY
 unready() {
+  if is_sign_of_life "$1"; then end_silence; fi
   case $1 in
     *"max number of clients"* | *WRONGPASS*) [ ! -e "$served" ] || stays_ready ;;
     "") ;; # silence says nothing of what it was

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ class InfrequentProbeIT {
     }
 
     @Test
-    void anOpenConnectionHidesNeitherALostPrimaryNorAHangingServer() {
+    void anOpenConnectionHidesNeitherALostPrimaryNorAHangingServer() throws IOException {
         awaitProbeWithoutNewConnection();
         redis.replicaof("127.0.0.1", 1);
         assertThat(probe(ONE_CHECK)).isNotZero();
@@ -87,8 +88,13 @@ class InfrequentProbeIT {
         awaitProbeWithoutNewConnection();
         pods.signal(NODE, "STOP");
         assertThat(probe(ONE_CHECK)).isNotZero();
+        assertThat(pods.infrequentProbe(NODE, "live", "redis", Map.of())).isZero();
+        assertThat(silenceRecords()).hasSize(1);
         pods.signal(NODE, "CONT");
         assertReady();
+        assertThat(silenceRecords())
+                .as("a reply between two liveness probes ends the silence")
+                .isEmpty();
     }
 
     /** On an overloaded machine a reply can be late, and the probe then connects again. */
@@ -103,6 +109,12 @@ class InfrequentProbeIT {
                     .filteredOn(client -> client.contains("user=redtier-probe"))
                     .hasSize(1);
         });
+    }
+
+    private List<Path> silenceRecords() throws IOException {
+        try (Stream<Path> files = Files.walk(directory, 2)) {
+            return files.filter(file -> file.endsWith("silent-since")).toList();
+        }
     }
 
     private long connections() {
