@@ -16,8 +16,16 @@ public final class PasswordEntry {
                 .map(Secret::getData)
                 .map(data -> data.get(key))
                 .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))
-                .map(password -> password.replaceAll("\n+$", ""))
+                .map(PasswordEntry::withoutFinalLineBreaks)
                 .filter(password -> !password.isEmpty());
+    }
+
+    private static String withoutFinalLineBreaks(String text) {
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == '\n') {
+            end--;
+        }
+        return text.substring(0, end);
     }
 
     /** Whether files and scripts leave the password as it is. */

@@ -2,10 +2,12 @@ package io.redtier.operator.connection;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.operator.Labels;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -33,7 +35,8 @@ public final class LiveNodes {
     /** A RedisCluster; one that was deleted and made anew is another one. */
     public record Identity(String namespace, String name, String uid) {}
 
-    private record Seen(Set<String> addresses, long at) {
+    /** @param statefulSets the UIDs of the StatefulSets that the RedisCluster owns */
+    private record Seen(Set<String> statefulSets, Set<String> addresses, long at) {
         boolean isOlderThan(Duration age) {
             return System.nanoTime() - at > age.toNanos();
         }
@@ -59,21 +62,17 @@ public final class LiveNodes {
 
     private Seen refresh(Identity cluster, Seen last, Set<String> named) {
         try {
-            return new Seen(
-                    PodOwnership.addresses(
-                            cluster.uid(),
-                            client.apps()
-                                    .statefulSets()
-                                    .inNamespace(cluster.namespace())
-                                    .withLabel(Labels.CLUSTER, cluster.name())
-                                    .list()
-                                    .getItems(),
-                            client.pods()
-                                    .inNamespace(cluster.namespace())
-                                    .withLabel(Labels.CLUSTER, cluster.name())
-                                    .list()
-                                    .getItems()),
-                    System.nanoTime());
+            List<Pod> pods = client.pods()
+                    .inNamespace(cluster.namespace())
+                    .withLabel(Labels.CLUSTER, cluster.name())
+                    .list()
+                    .getItems();
+            // A UID is never reused, so only an unknown StatefulSet is a reason to list them again.
+            Set<String> sets = last != null
+                            && PodOwnership.addresses(last.statefulSets(), pods).containsAll(named)
+                    ? last.statefulSets()
+                    : statefulSets(cluster);
+            return new Seen(sets, PodOwnership.addresses(sets, pods), System.nanoTime());
         } catch (KubernetesClientException e) {
             if (last == null
                     || last.isOlderThan(LASTS_WITHOUT_ANSWER)
@@ -82,5 +81,16 @@ public final class LiveNodes {
             }
             return last;
         }
+    }
+
+    private Set<String> statefulSets(Identity cluster) {
+        return PodOwnership.uids(PodOwnership.statefulSets(
+                cluster.uid(),
+                client.apps()
+                        .statefulSets()
+                        .inNamespace(cluster.namespace())
+                        .withLabel(Labels.CLUSTER, cluster.name())
+                        .list()
+                        .getItems()));
     }
 }

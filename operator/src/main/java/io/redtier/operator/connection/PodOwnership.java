@@ -29,14 +29,18 @@ public final class PodOwnership {
 
     /** Those of the pods that one of these StatefulSets owns. */
     public static List<Pod> pods(Collection<StatefulSet> owners, Collection<Pod> all) {
-        Set<String> uids =
-                owners.stream().map(set -> set.getMetadata().getUid()).collect(Collectors.toSet());
+        Set<String> uids = uids(owners);
         return all.stream().filter(pod -> isOwnedBy(pod, uids)).toList();
     }
 
-    /** The addresses that pods of the RedisCluster with this UID have. */
-    static Set<String> addresses(String clusterUid, Collection<StatefulSet> statefulSets, Collection<Pod> pods) {
-        return pods(statefulSets(clusterUid, statefulSets), pods).stream()
+    static Set<String> uids(Collection<StatefulSet> statefulSets) {
+        return statefulSets.stream().map(set -> set.getMetadata().getUid()).collect(Collectors.toSet());
+    }
+
+    /** Returns the addresses of the pods that the StatefulSets with these UIDs own. */
+    static Set<String> addresses(Set<String> statefulSetUids, Collection<Pod> pods) {
+        return pods.stream()
+                .filter(pod -> isOwnedBy(pod, statefulSetUids))
                 .flatMap(pod -> Optional.ofNullable(pod.getStatus()).stream())
                 .filter(status -> status.getPhase() == null || !ENDED.contains(status.getPhase()))
                 .map(PodStatus::getPodIP)

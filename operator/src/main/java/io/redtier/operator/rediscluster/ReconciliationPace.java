@@ -12,7 +12,10 @@ import java.time.Duration;
  */
 record ReconciliationPace(Duration resync, Duration retry) {
 
-    Duration next(ClusterState found) {
+    /** Periodic reconciliations start at this many points in time per {@code resync}. */
+    private static final int BATCHES = 20;
+
+    Duration next(ClusterState found, long nowMillis) {
         boolean waitsForAPerson = found.error()
                 .filter(error -> !error.reason().equals(BlockingErrors.APPLY_FAILED))
                 .isPresent();
@@ -23,6 +26,11 @@ record ReconciliationPace(Duration resync, Duration retry) {
                         && (found.isHealthy()
                                 || found.nodes().stream()
                                         .allMatch(node -> node.uid().isEmpty()));
-        return settled ? resync : retry;
+        return settled ? untilBatch(nowMillis) : retry;
+    }
+
+    /** Shortens the wait a little, so that several RedisClusters are reconciled together, with warm CPU caches. */
+    Duration untilBatch(long nowMillis) {
+        return resync.minusMillis(Math.floorMod(nowMillis, Math.max(1, resync.toMillis() / BATCHES)));
     }
 }

@@ -40,6 +40,7 @@ import io.redtier.operator.rediscluster.follow.FollowStep;
 import io.redtier.operator.rediscluster.follow.RecordStore;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
@@ -57,6 +58,7 @@ import io.redtier.operator.rediscluster.resources.AuthSecret;
 import io.redtier.operator.rediscluster.resources.BindingSecret;
 import io.redtier.operator.rediscluster.resources.ClientNetworkPolicy;
 import io.redtier.operator.rediscluster.resources.ClientSecret;
+import io.redtier.operator.rediscluster.resources.ClusterContext;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.DisruptionBudgets;
 import io.redtier.operator.rediscluster.resources.ImageSource;
@@ -200,6 +202,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private final RedisClusterSettings settings;
     private final ReconciliationPace pace;
     private final Clock clock;
+    private final Slot<LastResults> results;
     /** Set once this process has observed the nodes of a RedisCluster as the leader. */
     private final Slot<Boolean> hasObserved;
 
@@ -258,13 +261,19 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             report.removeMetrics(deleted);
             follow.forget(deleted, client);
         });
+        this.results = memory.slot();
         this.hasObserved = memory.slot();
     }
 
     @Override
     public UpdateControl<RedisCluster> reconcile(RedisCluster cluster, Context<RedisCluster> context) {
-        return shares.use(cluster.getMetadata().getNamespace(), () -> steps(cluster, context))
+        return shares.use(cluster.getMetadata().getNamespace(), () -> steps(cluster, withResults(cluster, context)))
                 .orElseGet(() -> UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(IN_A_MOMENT));
+    }
+
+    private ClusterContext withResults(RedisCluster cluster, Context<RedisCluster> context) {
+        return new ClusterContext(
+                context, results.computeIfAbsent(cluster.getMetadata().getUid(), uid -> new LastResults()));
     }
 
     private UpdateControl<RedisCluster> steps(RedisCluster cluster, Context<RedisCluster> context) {
@@ -324,7 +333,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 .rescheduleAfter(
                         executed.outcome().goesOn()
                                 ? AT_ONCE
-                                : retryAfter.orElseGet(() -> pace.next(executed.state())));
+                                : retryAfter.orElseGet(() -> pace.next(executed.state(), clock.millis())));
         if (context.getPrimaryCache().get(ResourceID.fromResource(cluster)).isEmpty()) {
             // Deleted meanwhile: what this look began anew would never be told to end.
             sentinels.onResourceDeleted(cluster);

@@ -15,7 +15,6 @@ import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
-import io.redtier.operator.rediscluster.resources.AppliedInputs.Inputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.Rollout;
@@ -83,23 +82,10 @@ public final class ResourceStep {
                 window.allows(Disruption.SENTINEL_RESTART));
         desired.passTo(context);
         return UnboundClaims.replace(cluster, context)
-                .or(() -> applyObjects(cluster, desired, context))
+                .or(() -> applied.ifChanged(cluster, desired, context, () -> BlockingErrors.applying(cluster, context)))
                 .or(() -> volumes.expand(cluster, context))
                 .or(() -> VolumeClasses.problem(
                         cluster, context.getSecondaryResources(PersistentVolumeClaim.class), clock.instant()));
-    }
-
-    private Optional<BlockingError> applyObjects(
-            RedisCluster cluster, DesiredState desired, Context<RedisCluster> context) {
-        Inputs inputs = Inputs.of(cluster, desired, context);
-        if (applied.isApplied(cluster, inputs)) {
-            return Optional.empty();
-        }
-        Optional<BlockingError> error = BlockingErrors.applying(cluster, context);
-        if (error.isEmpty()) {
-            applied.applied(cluster, inputs);
-        }
-        return error;
     }
 
     private RolloutProgress progress(RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {

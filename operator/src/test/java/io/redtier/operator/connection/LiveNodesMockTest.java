@@ -29,6 +29,35 @@ class LiveNodesMockTest {
 
     @Test
     void whatItSaidCountsForAWhileAndNobodyElseIsBelieved() {
+        answerStatefulSets();
+        answerPods(POD);
+        LiveNodes live = new LiveNodes(client);
+        assertThat(live.addresses(SHOP, Set.of(POD))).containsExactly(POD);
+
+        assertThatThrownBy(() -> live.addresses(SHOP, Set.of("10.0.0.2")))
+                .as("not what a node did, for a node that is silent may be replaced")
+                .isInstanceOf(KubernetesClientException.class);
+
+        int asked = server.getRequestCount();
+        await("it is asked again").atMost(Duration.ofSeconds(30)).until(() -> {
+            assertThat(live.addresses(SHOP, Set.of(POD))).containsExactly(POD);
+            return server.getRequestCount() > asked;
+        });
+    }
+
+    @Test
+    void aNewPodOfAKnownStatefulSetNeedsOnlyTheListOfPods() {
+        answerStatefulSets();
+        answerPods(POD);
+        answerPods("10.0.0.2");
+        LiveNodes live = new LiveNodes(client);
+        live.addresses(SHOP, Set.of(POD));
+
+        assertThat(live.addresses(SHOP, Set.of("10.0.0.2"))).containsExactly("10.0.0.2");
+        assertThat(server.getRequestCount()).isEqualTo(3);
+    }
+
+    private void answerStatefulSets() {
         server.expect()
                 .get()
                 .withPath("/apis/apps/v1/namespaces/shop/statefulsets" + QUERY)
@@ -45,6 +74,9 @@ class LiveNodesMockTest {
                                 .endItem()
                                 .build())
                 .once();
+    }
+
+    private void answerPods(String address) {
         server.expect()
                 .get()
                 .withPath("/api/v1/namespaces/shop/pods" + QUERY)
@@ -58,22 +90,10 @@ class LiveNodesMockTest {
                                 .endOwnerReference()
                                 .endMetadata()
                                 .withNewStatus()
-                                .withPodIP(POD)
+                                .withPodIP(address)
                                 .endStatus()
                                 .endItem()
                                 .build())
                 .once();
-        LiveNodes live = new LiveNodes(client);
-        assertThat(live.addresses(SHOP, Set.of(POD))).containsExactly(POD);
-
-        assertThatThrownBy(() -> live.addresses(SHOP, Set.of("10.0.0.2")))
-                .as("not what a node did, for a node that is silent may be replaced")
-                .isInstanceOf(KubernetesClientException.class);
-
-        int asked = server.getRequestCount();
-        await("it is asked again").atMost(Duration.ofSeconds(30)).until(() -> {
-            assertThat(live.addresses(SHOP, Set.of(POD))).containsExactly(POD);
-            return server.getRequestCount() > asked;
-        });
     }
 }

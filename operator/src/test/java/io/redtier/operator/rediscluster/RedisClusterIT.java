@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -103,7 +105,7 @@ class RedisClusterIT {
     }
 
     @Test
-    void aHealthyClusterIsLeftAlone() {
+    void aHealthyClusterIsLeftAloneUntilItsObjectsDrift() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "idle", SPEC)) {
             shop.awaitHealthy();
             AtomicReference<String> last = new AtomicReference<>(version(shop));
@@ -117,6 +119,18 @@ class RedisClusterIT {
                         String now = version(shop);
                         return now.equals(last.getAndSet(now));
                     });
+
+            var files = shop.client().configMaps().inNamespace(shop.namespace()).withName("shop-config");
+            String original = files.get().getData().get("start.env");
+            files.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"start.env\": \"edited\"}}");
+            await("the ConfigMap is corrected")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> original.equals(files.get().getData().get("start.env")));
+            var service = shop.client().services().inNamespace(shop.namespace()).withName("shop");
+            for (int deletions = 0; deletions < 2; deletions++) {
+                service.delete();
+                await("the Service is back").atMost(ClusterUnderTest.PATIENCE).until(() -> service.get() != null);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The passwords of the users that a RedisCluster itself needs. Immutable. */
 public final class InternalPasswords {
@@ -46,6 +47,8 @@ public final class InternalPasswords {
 
     /** Key of the operator's own previous password, for nodes that were silent when it was replaced. */
     public static final String FORMER = "operator-previous";
+
+    private static final Pattern USABLE = Pattern.compile("[A-Za-z0-9_=-]{16,512}");
 
     private final Map<Owner, String> passwords;
     private final Optional<String> former;
@@ -96,7 +99,7 @@ public final class InternalPasswords {
 
     /** Configuration files of Sentinel and of Redis quote in different ways, so nothing that needs quotes is taken. */
     private static boolean isUsable(String password) {
-        return password.matches("[A-Za-z0-9_=-]{16,512}");
+        return USABLE.matcher(password).matches();
     }
 
     @Override

@@ -4,11 +4,11 @@ import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The answer to INFO, parsed. Immutable. */
 public final class Info {
@@ -26,6 +26,7 @@ public final class Info {
     private static final String PARKING_HOST = "127.0.0.1";
 
     private static final String PARKING_PORT = "1";
+    private static final Pattern DATABASE = Pattern.compile("db\\d+");
     private static final Pattern KEYS = Pattern.compile("keys=(\\d+)");
 
     private final Map<String, String> fields;
@@ -35,12 +36,22 @@ public final class Info {
     }
 
     public static Info parse(String reply) {
-        return new Info(reply.lines()
-                .filter(line -> !line.startsWith("#") && line.contains(":"))
-                .collect(Collectors.toMap(
-                        line -> line.substring(0, line.indexOf(':')),
-                        line -> line.substring(line.indexOf(':') + 1).strip(),
-                        (first, second) -> second)));
+        Map<String, String> fields = new HashMap<>(256);
+        for (int start = 0; start < reply.length(); ) {
+            int lineBreak = reply.indexOf('\n', start);
+            int end = lineBreak < 0 ? reply.length() : lineBreak;
+            int colon = start;
+            while (colon < end && reply.charAt(colon) != ':') {
+                colon++;
+            }
+            if (colon < end && reply.charAt(start) != '#') {
+                fields.put(
+                        reply.substring(start, colon),
+                        reply.substring(colon + 1, end).strip());
+            }
+            start = end + 1;
+        }
+        return new Info(fields);
     }
 
     /**
@@ -158,7 +169,8 @@ public final class Info {
 
     private long keys() {
         Predicate<Map.Entry<String, String>> isDatabase =
-                entry -> entry.getKey().matches("db\\d+");
+                entry -> entry.getKey().startsWith("db")
+                        && DATABASE.matcher(entry.getKey()).matches();
         return fields.entrySet().stream()
                 .filter(isDatabase)
                 .map(entry -> KEYS.matcher(entry.getValue()))

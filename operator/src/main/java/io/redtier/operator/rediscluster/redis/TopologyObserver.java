@@ -73,6 +73,11 @@ public class TopologyObserver {
                 credentials.clusterUid(),
                 Stream.concat(nodes.stream(), sentinels.stream()).toList());
         fullNodes.keepOnly(credentials.clusterUid(), uids(nodes));
+        if (nodes.size() == 1 && sentinels.isEmpty()) {
+            // Another thread would only add two context switches.
+            return new ClusterView(
+                    List.of(node(nodes.get(0), credentials, readings)), List.of(), lastPrimary, lastPrimaryIp);
+        }
         List<CompletableFuture<NodeView>> nodeViews =
                 parallelCalls.begin(nodes, pod -> node(pod, credentials, readings));
         List<CompletableFuture<SentinelView>> sentinelViews =

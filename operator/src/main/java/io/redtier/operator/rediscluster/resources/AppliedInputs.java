@@ -1,102 +1,135 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
- * What the Kubernetes objects of each RedisCluster were last made from. While nothing of it has changed, a look at the nodes
- * need not make all of them again to find them as they are, which is most of what such a look costs. Thread-safe.
+ * Skips the workflow, which builds and compares all Kubernetes objects of a RedisCluster, while its inputs are unchanged.
+ * The objects themselves are inputs, so drift is corrected immediately. {@code WorkflowInputsTest} fails if the workflow
+ * reads a clock or anything else that is not compared here. Thread-safe.
  */
 public final class AppliedInputs {
 
-    /** Some things are read from no object that is watched, such as the limits of the namespace. */
-    private static final Duration VALID = Duration.ofSeconds(30);
+    /** After this time, the workflow runs even with the same inputs. */
+    private static final Duration VALID = Duration.ofMinutes(10);
 
-    private static final List<Class<? extends HasMetadata>> WATCHED = List.of(
-            ConfigMap.class,
-            Secret.class,
-            Service.class,
-            StatefulSet.class,
-            Deployment.class,
-            PodDisruptionBudget.class,
-            NetworkPolicy.class,
-            Pod.class);
+    /** The same, if the workflow has read objects that are not watched, such as the limits of the namespace. */
+    private static final Duration VALID_WITH_UNWATCHED = Duration.ofSeconds(30);
 
-    /**
-     * @param version of the RedisCluster
-     * @param found what this look has found out; its text may hold passwords
-     * @param objects the versions of all that belongs to the RedisCluster
-     */
-    public record Inputs(String version, List<Object> found, Set<String> objects) {
+    private static final String UNWATCHED = "redtier.read-unwatched";
 
-        public static Inputs of(RedisCluster cluster, DesiredState desired, Context<RedisCluster> context) {
-            Optional<UserReconciliation.Files> users = ClusterSpec.hasPassword(cluster)
-                    ? Optional.of(UserReconciliation.files(context))
-                    : Optional.empty();
-            return new Inputs(
-                    cluster.getMetadata().getResourceVersion(),
-                    List.of(
-                            desired,
-                            Passwords.of(cluster, context),
-                            users,
-                            Certificates.files(context),
-                            Certificates.clientAuthentication(context)),
-                    WATCHED.stream()
-                            .flatMap(type -> context.getSecondaryResourcesAsStream(type))
-                            .map(HasMetadata::getMetadata)
-                            .map(object -> object.getUid() + "/" + object.getResourceVersion())
-                            .collect(Collectors.toSet()));
-        }
-
+    /** @param inputs may hold passwords */
+    private record Applied(List<Object> inputs, Instant until) {
         @Override
         public String toString() {
-            return "Inputs";
+            return "Applied";
         }
     }
 
-    private record Applied(Inputs inputs, Instant at) {}
-
+    private final ToLongFunction<Context<RedisCluster>> creations;
     private final Clock clock;
     private final Slot<Applied> last;
 
     public AppliedInputs(ClusterMemory memory, Clock clock) {
+        this(memory, clock, AppliedInputs::creations);
+    }
+
+    AppliedInputs(ClusterMemory memory, Clock clock, ToLongFunction<Context<RedisCluster>> creations) {
+        this.creations = creations;
         this.last = memory.slot();
         this.clock = clock;
     }
 
-    /** Whether the objects were made from these a moment ago. */
-    public boolean isApplied(RedisCluster cluster, Inputs inputs) {
-        Applied applied = last.get(cluster.getMetadata().getUid());
-        // Clients come in by addresses of Kubernetes' own nodes, which are not watched.
-        return applied != null
-                && cluster.getSpec().getExternalAccess() == null
-                && applied.inputs().equals(inputs)
-                && applied.at().plus(VALID).isAfter(clock.instant());
+    /** Returns the client with which a part of the workflow may read objects that are not watched. */
+    static KubernetesClient unwatched(Context<RedisCluster> context) {
+        dependOnUnwatched(context);
+        return context.getClient();
     }
 
-    public void applied(RedisCluster cluster, Inputs inputs) {
-        last.put(cluster.getMetadata().getUid(), new Applied(inputs, clock.instant()));
+    /** Records that the result of the workflow depends on something that can change without an event. */
+    static void dependOnUnwatched(Context<RedisCluster> context) {
+        context.managedWorkflowAndDependentResourceContext().put(UNWATCHED, true);
+    }
+
+    /** Runs {@code workflow} and returns its error, unless it has recently succeeded with the same inputs. */
+    public Optional<BlockingError> ifChanged(
+            RedisCluster cluster,
+            DesiredState desired,
+            Context<RedisCluster> context,
+            Supplier<Optional<BlockingError>> workflow) {
+        String uid = cluster.getMetadata().getUid();
+        List<Object> inputs = inputs(cluster, desired, context);
+        Applied applied = last.get(uid);
+        if (applied != null
+                && applied.inputs().equals(inputs)
+                && applied.until().isAfter(clock.instant())) {
+            return Optional.empty();
+        }
+        last.remove(uid);
+        long created = creations.applyAsLong(context);
+        Optional<BlockingError> error = workflow.get();
+        // If a created object is deleted again, the inputs are the same as before, but the work is not done.
+        if (error.isEmpty() && creations.applyAsLong(context) == created) {
+            boolean unwatched = context.managedWorkflowAndDependentResourceContext()
+                    .get(UNWATCHED, Boolean.class)
+                    .isPresent();
+            last.put(uid, new Applied(inputs, clock.instant().plus(unwatched ? VALID_WITH_UNWATCHED : VALID)));
+        }
+        return error;
+    }
+
+    private static List<Object> inputs(RedisCluster cluster, DesiredState desired, Context<RedisCluster> context) {
+        return Arrays.asList(
+                cluster.getMetadata().getResourceVersion(),
+                // Earlier steps change the spec and the status of the reconciliation's copy.
+                cluster.getSpec(),
+                cluster.getStatus(),
+                versions(context),
+                desired,
+                Passwords.of(cluster, context),
+                ClusterSpec.hasPassword(cluster) ? UserReconciliation.files(context) : null,
+                Certificates.files(context),
+                Certificates.clientAuthentication(context),
+                ExternalHost.of(cluster, context));
+    }
+
+    private static Map<String, String> versions(Context<RedisCluster> context) {
+        Map<String, String> byUid = new HashMap<>();
+        for (Class<? extends HasMetadata> kind : Informers.KINDS) {
+            for (HasMetadata object : context.getSecondaryResources(kind)) {
+                byUid.put(object.getMetadata().getUid(), object.getMetadata().getResourceVersion());
+            }
+        }
+        return byUid;
+    }
+
+    private static long creations(Context<RedisCluster> context) {
+        long creations = 0;
+        for (Class<? extends HasMetadata> kind : Informers.KINDS) {
+            for (Object source : context.eventSourceRetriever().getEventSourcesFor(kind)) {
+                creations += source instanceof OwnedObjects<?> objects ? objects.creations() : 0;
+            }
+        }
+        return creations;
     }
 }

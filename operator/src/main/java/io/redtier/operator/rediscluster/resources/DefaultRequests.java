@@ -64,7 +64,7 @@ public final class DefaultRequests {
                             .map(ranges -> new NamespaceLimits(
                                     ranges,
                                     NamespaceLimits.readQuotas(
-                                            context.getClient(),
+                                            AppliedInputs.unwatched(context),
                                             cluster.getMetadata().getNamespace())))
                             .ifPresent(limits -> latest.putAll(fitted(wanted, actual, cluster, limits)));
                     return latest;
@@ -194,7 +194,7 @@ public final class DefaultRequests {
      */
     private static Optional<List<LimitRange>> limits(RedisCluster cluster, Context<RedisCluster> context) {
         try {
-            return Optional.of(context.getClient()
+            return Optional.of(AppliedInputs.unwatched(context)
                     .limitRanges()
                     .inNamespace(cluster.getMetadata().getNamespace())
                     .list()

@@ -37,6 +37,18 @@ public final class Informers {
     static final String PODS = "pods";
     public static final String CLAIMS = "claims";
 
+    /** The kinds that {@link #of} watches. */
+    static final List<Class<? extends HasMetadata>> KINDS = List.of(
+            ConfigMap.class,
+            Secret.class,
+            Service.class,
+            StatefulSet.class,
+            Deployment.class,
+            PodDisruptionBudget.class,
+            NetworkPolicy.class,
+            Pod.class,
+            PersistentVolumeClaim.class);
+
     private Informers() {}
 
     public static List<EventSource<?, RedisCluster>> of(EventSourceContext<RedisCluster> context) {
@@ -65,7 +77,7 @@ public final class Informers {
 
     private static <T extends HasMetadata> InformerEventSource<T, RedisCluster> informer(
             Class<T> type, String name, SecondaryToPrimaryMapper<T> mapper, EventSourceContext<RedisCluster> context) {
-        return new InformerEventSource<>(
+        return new OwnedObjects<>(
                 InformerEventSourceConfiguration.from(type, RedisCluster.class)
                         .withName(name)
                         .withLabelSelector("app.kubernetes.io/managed-by=" + Labels.MANAGER + "," + Labels.CLUSTER)

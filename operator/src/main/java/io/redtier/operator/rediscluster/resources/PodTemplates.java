@@ -35,6 +35,8 @@ public final class PodTemplates {
                 .isPresent();
         Optional<String> rejection = actual.filter(set -> state.restarts() && !urgent)
                 .flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
+        // Without a rejection, the StatefulSet changes, or admission was not asked.
+        rejection.ifPresent(why -> AppliedInputs.dependOnUnwatched(context));
         StatefulSet chosen = TemplateRollback.decide(
                 wanted,
                 actual,

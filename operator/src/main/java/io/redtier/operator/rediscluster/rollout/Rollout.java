@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.PodAdmission;
+import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -29,21 +30,44 @@ import java.util.Set;
 public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Refusal> refusal, boolean needsCopies) {
 
     public static Rollout of(RedisCluster cluster, Context<RedisCluster> context) {
-        return of(cluster, context.getSecondaryResources(StatefulSet.class), context.getSecondaryResources(Pod.class));
+        return LastResults.of(
+                context,
+                Inputs.of(
+                        cluster,
+                        context.getSecondaryResources(StatefulSet.class),
+                        context.getSecondaryResources(Pod.class)));
     }
 
     public static Rollout of(RedisCluster cluster, Collection<StatefulSet> statefulSets, Collection<Pod> pods) {
-        List<StatefulSet> owned = ClusterPods.owned(cluster, statefulSets);
-        String approved = ClusterSpec.approved(cluster);
-        RollingSet data = set(ClusterNames.primary(cluster), owned, pods);
-        return new Rollout(
-                new RollingUpdate(set(ClusterNames.sentinel(cluster), owned, pods), data),
-                owned.stream().anyMatch(TemplateRollback::isOnTrial),
-                owned.stream()
-                        .flatMap(set -> TemplateRollback.refusal(set, approved).stream())
-                        .findFirst(),
-                needsCopies(data, owned, approved)
-                        && !new SoleCopies(Map.of(), edit(cluster), approved, "").isApproved(data.template()));
+        return Inputs.of(cluster, statefulSets, pods).compute();
+    }
+
+    private record Inputs(
+            String dataName, String sentinelName, String approved, String edit, List<StatefulSet> owned, List<Pod> pods)
+            implements LastResults.Computation<Rollout> {
+
+        static Inputs of(RedisCluster cluster, Collection<StatefulSet> statefulSets, Collection<Pod> pods) {
+            return new Inputs(
+                    ClusterNames.primary(cluster),
+                    ClusterNames.sentinel(cluster),
+                    ClusterSpec.approved(cluster),
+                    Rollout.edit(cluster),
+                    ClusterPods.owned(cluster, statefulSets),
+                    List.copyOf(pods));
+        }
+
+        @Override
+        public Rollout compute() {
+            RollingSet data = set(dataName, owned, pods);
+            return new Rollout(
+                    new RollingUpdate(set(sentinelName, owned, pods), data),
+                    owned.stream().anyMatch(TemplateRollback::isOnTrial),
+                    owned.stream()
+                            .flatMap(set -> TemplateRollback.refusal(set, approved).stream())
+                            .findFirst(),
+                    needsCopies(data, owned, approved)
+                            && !new SoleCopies(Map.of(), edit, approved, "").isApproved(data.template()));
+        }
     }
 
     /** While a template is refused, replicas that do not run with the previous one either are of no use. */

@@ -85,7 +85,7 @@ public final class Slots {
 
     /** The highest {@code count} of them; all where there are fewer. */
     public Slots highest(int count) {
-        return without(lowest(count() - Math.min(count, count())));
+        return count == 0 ? NONE : without(lowest(count() - Math.min(count, count())));
     }
 
     public boolean intersects(Slots other) {

@@ -1,7 +1,5 @@
 package io.redtier.operator.rediscluster.status;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.BindingStatus;
@@ -13,7 +11,6 @@ import io.redtier.crds.rediscluster.PlannedStep;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
-import io.redtier.crds.values.ValueWarnings;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
@@ -45,15 +42,13 @@ final class StatusBuilder {
      */
     private static final long LAG_UNIT = 1 << 20;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private StatusBuilder() {}
 
     /**
      * The status to write.
      *
      * @param more conditions beside those that follow from the findings
-     * @param doubts what nodes say of values in the spec, beside what is known without them
+     * @param doubts values in the spec that are invalid or have no effect
      */
     static RedisClusterStatus assemble(
             RedisCluster cluster, ClusterState found, List<StatusCondition> more, List<String> doubts, Instant now) {
@@ -66,10 +61,7 @@ final class StatusBuilder {
         conditions.replaceAll(condition -> ClusterConditions.unlessLowered(condition, more));
         conditions.replaceAll(condition -> SourceConditions.adapt(condition, cluster, found, now));
         conditions.addAll(more);
-        List<String> values = new ArrayList<>(
-                ValueWarnings.ofCluster(MAPPER.convertValue(cluster.getSpec(), new TypeReference<>() {})));
-        values.addAll(doubts);
-        DoubtfulValues.condition(values).ifPresent(conditions::add);
+        DoubtfulValues.condition(doubts).ifPresent(conditions::add);
         EndOfSupport.condition(
                         found.nodes().stream()
                                 .filter(NodeView::isUp)

@@ -19,6 +19,7 @@ import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.follow.FollowReport;
+import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -88,7 +89,8 @@ public record StatusContext(
                 conditions,
                 boundUser.isPresent(),
                 PasswordConsent.withoutConsent(cluster, byName),
-                doubts,
+                Stream.concat(LastResults.of(context, new SpecWarnings(cluster.getSpec())).stream(), doubts.stream())
+                        .toList(),
                 ClusterSpec.hasPassword(cluster)
                         ? UserReconciliation.files(context)
                                 .rotation()

@@ -1,26 +1,25 @@
 package io.redtier.operator.rediscluster.tls;
 
-import java.io.ByteArrayInputStream;
+import io.redtier.operator.PureCache;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Checks a certificate that a person or another program gives, before any node gets it. Pure. */
 final class GivenCertificate {
@@ -29,6 +28,10 @@ final class GivenCertificate {
     private static final String CLIENTS = "1.3.6.1.5.5.7.3.2";
 
     private static final String ANY = "2.5.29.37.0";
+
+    private static final Function<KeyedCertificate, Boolean> FITS = PureCache.of(
+            given -> given.certificate().length() + given.key().length(),
+            given -> fits(given.privateKey(), given.x509()));
 
     private GivenCertificate() {}
 
@@ -40,7 +43,6 @@ final class GivenCertificate {
      */
     static Optional<String> problem(KeyedCertificate given, String authorities, Collection<String> hosts, Instant now) {
         X509Certificate certificate;
-        PrivateKey key;
         List<X509Certificate> chain;
         Set<TrustAnchor> anchors = new HashSet<>();
         try {
@@ -49,17 +51,17 @@ final class GivenCertificate {
             return Optional.of("tls.crt is " + e.getMessage());
         }
         try {
-            key = given.privateKey();
+            given.privateKey();
         } catch (IllegalArgumentException e) {
             return Optional.of("tls.key is " + e.getMessage());
         }
         try {
-            chain = all(given.certificate());
-            all(authorities).forEach(authority -> anchors.add(new TrustAnchor(authority, null)));
-        } catch (GeneralSecurityException e) {
+            chain = Pem.certificates(given.certificate());
+            Pem.certificates(authorities).forEach(authority -> anchors.add(new TrustAnchor(authority, null)));
+        } catch (IllegalArgumentException e) {
             return Optional.of("ca.crt or tls.crt contains data other than PEM certificates");
         }
-        if (!fits(key, certificate)) {
+        if (!FITS.apply(given)) {
             return Optional.of("tls.key does not match tls.crt; use the key and the certificate from the same request");
         }
         if (!showsClients(certificate)) {
@@ -96,15 +98,6 @@ final class GivenCertificate {
 
     static boolean names(Set<String> names, String host) {
         return names.contains(host) || host.indexOf('.') > 0 && names.contains("*" + host.substring(host.indexOf('.')));
-    }
-
-    private static List<X509Certificate> all(String pem) throws GeneralSecurityException {
-        List<X509Certificate> all = new ArrayList<>();
-        for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))) {
-            all.add((X509Certificate) certificate);
-        }
-        return all;
     }
 
     private static boolean fits(PrivateKey key, X509Certificate certificate) {

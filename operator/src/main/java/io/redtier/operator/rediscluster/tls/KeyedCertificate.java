@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.tls;
 
+import io.redtier.operator.PureCache;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -26,6 +28,10 @@ import org.bouncycastle.util.io.pem.PemObject;
  * @param certificate with those of its issuers after it
  */
 public record KeyedCertificate(String certificate, String key) {
+
+    private static final Function<String, X509Certificate> CERTIFICATES =
+            PureCache.of(String::length, KeyedCertificate::parse);
+    private static final Function<String, PrivateKey> KEYS = PureCache.of(String::length, KeyedCertificate::parseKey);
 
     /**
      * The certificate itself.
@@ -42,6 +48,10 @@ public record KeyedCertificate(String certificate, String key) {
      * @throws IllegalArgumentException if there is none
      */
     static X509Certificate read(String pem) {
+        return CERTIFICATES.apply(pem);
+    }
+
+    private static X509Certificate parse(String pem) {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
@@ -52,6 +62,10 @@ public record KeyedCertificate(String certificate, String key) {
 
     /** @throws IllegalArgumentException if it is none, or is protected by a password */
     PrivateKey privateKey() {
+        return KEYS.apply(key);
+    }
+
+    private static PrivateKey parseKey(String key) {
         try (PEMParser parser = new PEMParser(new StringReader(key))) {
             Object found = parser.readObject();
             while (found != null && !(found instanceof PEMKeyPair) && !(found instanceof PrivateKeyInfo)) {

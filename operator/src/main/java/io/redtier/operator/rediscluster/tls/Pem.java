@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.tls;
 
+import io.redtier.operator.PureCache;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -10,10 +11,15 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Function;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
 /** Reads and writes certificates and keys in PEM. Pure. */
 final class Pem {
+
+    /** A parsed certificate also remembers the last verification of its signature. */
+    private static final Function<String, List<X509Certificate>> CERTIFICATES =
+            PureCache.of(String::length, Pem::parse);
 
     private Pem() {}
 
@@ -23,6 +29,10 @@ final class Pem {
      * @throws IllegalArgumentException if the text holds something else
      */
     static List<X509Certificate> certificates(String pem) {
+        return CERTIFICATES.apply(pem);
+    }
+
+    private static List<X509Certificate> parse(String pem) {
         try {
             return CertificateFactory.getInstance("X.509")
                     .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))

@@ -10,7 +10,6 @@ import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.acl.UserSecret;
-import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
@@ -33,8 +32,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reconciles the ACL users on the nodes of RedisClusters. Thread-safe. */
@@ -94,6 +91,7 @@ public class UserReconciliation {
     private static final class State {
         private final AclCache memory = new AclCache();
         private final GeneratedPasswords passwords = new GeneratedPasswords();
+        private StartFiles files;
         private Look last;
     }
 
@@ -143,14 +141,16 @@ public class UserReconciliation {
                 defaultPassword.map(AclUser::hash).orElse(""),
                 state.passwords.rotation().previous());
         String before = PasswordEntry.read(own, ClusterNames.USERS_FILE).orElse("");
-        Set<String> written = before.lines().map(WorkloadCommands::everywhere).collect(Collectors.toSet());
+        state.files = StartFiles.of(
+                state.files,
+                plan,
+                StartCommands.of(context.getSecondaryResources(Pod.class), state.memory, before),
+                before,
+                state.memory::hasTaken);
         Files files = new Files(
                 plan.internal(),
-                plan.dataNodesFile(
-                        StartCommands.of(context.getSecondaryResources(Pod.class), state.memory, before),
-                        line -> written.contains(line) || state.memory.hasTaken(line),
-                        before),
-                plan.sentinelsFile(),
+                state.files.dataNodes(),
+                state.files.sentinels(),
                 state.passwords.client(),
                 defaultPassword,
                 state.passwords.rotation());

@@ -267,7 +267,11 @@ class StatusBuilderTest {
     /** Looks, and keeps the status for the next look. */
     private RedisClusterStatus look(List<NodeView> nodes, String watched, Set<String> ready) {
         RedisClusterStatus status = StatusBuilder.assemble(
-                cluster, found(view(cluster, nodes, watched), ready, Optional.empty()), List.of(), List.of(), NOW);
+                cluster,
+                found(view(cluster, nodes, watched), ready, Optional.empty()),
+                List.of(),
+                new SpecWarnings(cluster.getSpec()).compute(),
+                NOW);
         cluster.setStatus(status);
         return status;
     }

@@ -40,6 +40,25 @@ class UserPlanTest {
     }
 
     @Test
+    void theFilesAreRenderedAgainOnlyWhenAnInputChanges() {
+        StartFiles first = StartFiles.of(null, PLAN, Set.of(), "", line -> false);
+
+        assertThat(StartFiles.of(first, UserPlans.plan(PLAN.internal(), "secret", REPORTS), Set.of(), "", line -> false))
+                .isSameAs(first);
+        assertThat(first.dataNodes()).doesNotContain(REPORTS.line());
+        assertThat(StartFiles.of(first, PLAN, Set.of(), "", line -> true).dataNodes())
+                .contains(REPORTS.line());
+        assertThat(StartFiles.of(first, PLAN, Set.of(), REPORTS.line(), line -> false)
+                        .dataNodes())
+                .contains(REPORTS.line());
+        assertThat(StartFiles.of(first, UserPlans.plan(PLAN.internal(), "secret"), Set.of(), "", line -> false)
+                        .sentinels())
+                .isNotEqualTo(first.sentinels());
+        assertThat(StartFiles.of(first, PLAN, Set.of("hexpire"), "", line -> false))
+                .isNotSameAs(first);
+    }
+
+    @Test
     void oneOfWhichNobodyKnowsWhatItIsToBeStaysInTheFile() {
         UserPlan plan =
                 new UserPlan(PLAN.internal(), new SpecUsers(List.of(), Set.of("reports"), List.of()), List.of(), "");

@@ -1,0 +1,111 @@
+package io.redtier.operator.rediscluster.resources;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.redtier.crds.rediscluster.RedisCluster;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Watches the objects of one kind that belong to RedisClusters. The SDK's informer returns them in a hash set, and
+ * therefore hashes every field of every object on each lookup. This class avoids that, and needs a copy of the SDK's
+ * private index to do so. Thread-safe.
+ */
+final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, RedisCluster> {
+
+    private final Map<ResourceID, Set<ResourceID>> byCluster = new ConcurrentHashMap<>();
+    private final AtomicLong creations = new AtomicLong();
+
+    OwnedObjects(InformerEventSourceConfiguration<T> configuration, EventSourceContext<RedisCluster> context) {
+        super(configuration, context);
+    }
+
+    @Override
+    public Set<T> getSecondaryResources(RedisCluster cluster) {
+        List<T> objects = new ArrayList<>();
+        for (ResourceID id : byCluster.getOrDefault(ResourceID.fromResource(cluster), Set.of())) {
+            get(id).ifPresent(objects::add);
+        }
+        return new DistinctObjects<>(objects);
+    }
+
+    /** Returns how many objects of this kind the workflow has created, for all RedisClusters. */
+    long creations() {
+        return creations.get();
+    }
+
+    @Override
+    public synchronized void start() {
+        if (!isRunning()) {
+            byCluster.clear();
+        }
+        super.start();
+        // The first reconciliation may start before the events of the initial list are delivered.
+        list(object -> true).forEach(this::index);
+    }
+
+    @Override
+    public void onAdd(T object) {
+        index(object);
+        super.onAdd(object);
+    }
+
+    @Override
+    public void onUpdate(T before, T object) {
+        index(object);
+        super.onUpdate(before, object);
+    }
+
+    @Override
+    public synchronized void onDelete(T object, boolean finalStateUnknown) {
+        ResourceID id = ResourceID.fromResource(object);
+        for (ResourceID cluster : clusters(object)) {
+            byCluster.computeIfPresent(cluster, (key, ids) -> {
+                Set<ResourceID> rest = new HashSet<>(ids);
+                rest.remove(id);
+                return rest.isEmpty() ? null : rest;
+            });
+        }
+        super.onDelete(object, finalStateUnknown);
+    }
+
+    @Override
+    public void handleRecentResourceCreate(ResourceID id, T object) {
+        creations.incrementAndGet();
+        index(object);
+        super.handleRecentResourceCreate(id, object);
+    }
+
+    @Override
+    public void handleRecentResourceUpdate(ResourceID id, T object, T before) {
+        index(object);
+        super.handleRecentResourceUpdate(id, object, before);
+    }
+
+    /** Replaces a set instead of changing it, so that lookups need no lock. */
+    private void index(T object) {
+        ResourceID id = ResourceID.fromResource(object);
+        for (ResourceID cluster : clusters(object)) {
+            byCluster.compute(cluster, (key, ids) -> {
+                if (ids != null && ids.contains(id)) {
+                    return ids;
+                }
+                Set<ResourceID> more = ids == null ? new HashSet<>() : new HashSet<>(ids);
+                more.add(id);
+                return more;
+            });
+        }
+    }
+
+    private Set<ResourceID> clusters(T object) {
+        return configuration().getSecondaryToPrimaryMapper().toPrimaryResourceIDs(object);
+    }
+}
