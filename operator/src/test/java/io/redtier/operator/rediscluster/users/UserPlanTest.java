@@ -43,7 +43,8 @@ class UserPlanTest {
     void theFilesAreRenderedAgainOnlyWhenAnInputChanges() {
         StartFiles first = StartFiles.of(null, PLAN, Set.of(), "", line -> false);
 
-        assertThat(StartFiles.of(first, UserPlans.plan(PLAN.internal(), "secret", REPORTS), Set.of(), "", line -> false))
+        assertThat(StartFiles.of(
+                        first, UserPlans.plan(PLAN.internal(), "secret", REPORTS), Set.of(), "", line -> false))
                 .isSameAs(first);
         assertThat(first.dataNodes()).doesNotContain(REPORTS.line());
         assertThat(StartFiles.of(first, PLAN, Set.of(), "", line -> true).dataNodes())
