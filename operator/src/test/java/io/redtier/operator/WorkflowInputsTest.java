@@ -30,6 +30,7 @@ class WorkflowInputsTest {
             ".*\\.Context\\.(getClient|getPrimaryCache|eventSourceRetriever)",
             ".*\\.KubernetesClient\\.(?!getNamespace$).*",
             ".*\\.ManagedWorkflowAndDependentResourceContext\\.get.*",
+            ".*\\.NamespaceLimitsCache\\..*",
             ".*\\.ClusterMemory\\$Slot\\..*"));
 
     @ArchTest
@@ -37,8 +38,7 @@ class WorkflowInputsTest {
         Set<String> readers = new TreeSet<>();
         for (JavaCodeUnit unit : reachableFromWorkflow(classes)) {
             for (JavaAccess<?> access : unit.getAccessesFromSelf()) {
-                if (OUTSIDE.matcher(access.getTargetOwner().getName() + "." + access.getName())
-                        .matches()) {
+                if (leadsOutside(access)) {
                     readers.add(unit.getOwner().getSimpleName() + "." + unit.getName());
                 }
             }
@@ -46,7 +46,7 @@ class WorkflowInputsTest {
 
         assertThat(readers)
                 .as(
-                        "add a new input to AppliedInputs.inputs, or call AppliedInputs.dependOnUnwatched; then list it here")
+                        "add a new input to AppliedInputs.inputs, or use AppliedInputs.track or unwatched; then list it here")
                 .containsExactlyInAnyOrder(
                         // Compared by AppliedInputs.
                         "Certificates.clientAuthentication",
@@ -55,6 +55,11 @@ class WorkflowInputsTest {
                         "ExternalHost.isNode",
                         "Passwords.of",
                         "UserReconciliation.files",
+                        // Tracked.
+                        "AppliedInputs.track",
+                        "ExporterStatefulSet.desired",
+                        "ExternalGateway.desired",
+                        "SentinelStatefulSet.desired",
                         // Recorded as unwatched.
                         "AppliedInputs.unwatched",
                         "DefaultRequests.limits",
@@ -65,6 +70,11 @@ class WorkflowInputsTest {
                         "ReplacementCheck.of",
                         // Reads the operator's own namespace.
                         "ClientNetworkPolicy.desired");
+    }
+
+    private static boolean leadsOutside(JavaAccess<?> access) {
+        return OUTSIDE.matcher(access.getTargetOwner().getName() + "." + access.getName())
+                .matches();
     }
 
     /** By reflection, because ArchUnit is configured not to import the SDK's class hierarchy. */
@@ -83,7 +93,8 @@ class WorkflowInputsTest {
         Set<JavaCodeUnit> reached = new HashSet<>(open);
         while (!open.isEmpty()) {
             for (JavaAccess<?> access : open.remove().getAccessesFromSelf()) {
-                if (classes.contain(access.getTargetOwner().getName())
+                if (!leadsOutside(access)
+                        && classes.contain(access.getTargetOwner().getName())
                         && access.getTarget().resolveMember().orElse(null) instanceof JavaCodeUnit target
                         && reached.add(target)) {
                     open.add(target);

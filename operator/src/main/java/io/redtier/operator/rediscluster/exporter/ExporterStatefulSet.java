@@ -31,6 +31,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
+import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
@@ -83,7 +84,10 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live()),
                 ClusterSpec.hasPassword(cluster) ? Optional.of(password(cluster, context)) : Optional.empty());
-        new ResourceFit(limits.get(cluster), cluster.getSpec().getExporter().getResources(), FALLBACK)
+        new ResourceFit(
+                        AppliedInputs.track(context, () -> limits.get(cluster)),
+                        cluster.getSpec().getExporter().getResources(),
+                        FALLBACK)
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.EXPORTER);
         return wanted;
     }

@@ -26,6 +26,7 @@ import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPor
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ExternalHost;
+import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
@@ -78,7 +79,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                         ? Optional.of(state.config().live().get(TlsDirectives.CLIENTS))
                         : Optional.empty());
         new ResourceFit(
-                        limits.get(cluster),
+                        AppliedInputs.track(context, () -> limits.get(cluster)),
                         cluster.getSpec().getExternalAccess().getResources(),
                         SidecarImage.fallback(settings))
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), COMPONENT);

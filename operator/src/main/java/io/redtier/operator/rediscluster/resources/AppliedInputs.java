@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -20,6 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -33,13 +36,29 @@ public final class AppliedInputs {
     /** After this time, the workflow runs even with the same inputs. */
     private static final Duration VALID = Duration.ofMinutes(10);
 
-    /** The same, if the workflow has read objects that are not watched, such as the limits of the namespace. */
+    /** The same, if the workflow has read from the API server. */
     private static final Duration VALID_WITH_UNWATCHED = Duration.ofSeconds(30);
 
     private static final String UNWATCHED = "redtier.read-unwatched";
 
+    private static final String TRACKED = "redtier.tracked-reads";
+
+    private record Read(Supplier<?> source, Object value) {
+
+        boolean isCurrent() {
+            try {
+                return value.equals(source.get());
+            } catch (KubernetesClientException e) {
+                return false; // The workflow reports the failure.
+            }
+        }
+    }
+
+    /** The tracked reads of one run of the workflow, whose parts run in parallel. */
+    private record Reads(Queue<Read> all) {}
+
     /** @param inputs may hold passwords */
-    private record Applied(List<Object> inputs, Instant until) {
+    private record Applied(List<Object> inputs, Reads reads, Instant until) {
         @Override
         public String toString() {
             return "Applied";
@@ -58,6 +77,18 @@ public final class AppliedInputs {
         this.creations = creations;
         this.last = memory.slot();
         this.clock = clock;
+    }
+
+    /**
+     * Returns the value of {@code source} to a part of the workflow, and makes it an input. Every reconciliation then calls
+     * {@code source}, so it must be cheap.
+     */
+    public static <T> T track(Context<RedisCluster> context, Supplier<T> source) {
+        T value = source.get();
+        context.managedWorkflowAndDependentResourceContext()
+                .get(TRACKED, Reads.class)
+                .ifPresent(reads -> reads.all().add(new Read(source, value)));
+        return value;
     }
 
     /** Returns the client with which a part of the workflow may read objects that are not watched. */
@@ -82,10 +113,13 @@ public final class AppliedInputs {
         Applied applied = last.get(uid);
         if (applied != null
                 && applied.inputs().equals(inputs)
-                && applied.until().isAfter(clock.instant())) {
+                && applied.until().isAfter(clock.instant())
+                && applied.reads().all().stream().allMatch(Read::isCurrent)) {
             return Optional.empty();
         }
         last.remove(uid);
+        Reads reads = new Reads(new ConcurrentLinkedQueue<>());
+        context.managedWorkflowAndDependentResourceContext().put(TRACKED, reads);
         long created = creations.applyAsLong(context);
         Optional<BlockingError> error = workflow.get();
         // If a created object is deleted again, the inputs are the same as before, but the work is not done.
@@ -93,7 +127,7 @@ public final class AppliedInputs {
             boolean unwatched = context.managedWorkflowAndDependentResourceContext()
                     .get(UNWATCHED, Boolean.class)
                     .isPresent();
-            last.put(uid, new Applied(inputs, clock.instant().plus(unwatched ? VALID_WITH_UNWATCHED : VALID)));
+            last.put(uid, new Applied(inputs, reads, clock.instant().plus(unwatched ? VALID_WITH_UNWATCHED : VALID)));
         }
         return error;
     }

@@ -55,7 +55,10 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(), certificate);
-        new ResourceFit(limits.get(cluster), ClusterSpec.sentinel(cluster).getResources(), FALLBACK)
+        new ResourceFit(
+                        AppliedInputs.track(context, () -> limits.get(cluster)),
+                        ClusterSpec.sentinel(cluster).getResources(),
+                        FALLBACK)
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.SENTINEL);
         certificate
                 .flatMap(serial -> Certificates.files(context))

@@ -68,6 +68,18 @@ class AppliedInputsTest {
     }
 
     @Test
+    void aTrackedValueIsAppliedAsSoonAsItChanges() {
+        AtomicLong limit = new AtomicLong(1);
+        workflow = context -> AppliedInputs.track(context, limit::get);
+        runs();
+
+        assertThat(runs()).isFalse();
+        limit.set(2);
+        assertThat(runs()).isTrue();
+        assertThat(runs()).isFalse();
+    }
+
+    @Test
     void anObjectThatIsDeletedRightAfterItsCreationIsCreatedAgain() {
         workflow = context -> creations.incrementAndGet();
         runs();
