@@ -49,7 +49,6 @@ class WorkflowInputsTest {
                         "add a new input to AppliedInputs.inputs, or use AppliedInputs.track or unwatched; then list it here")
                 .containsExactlyInAnyOrder(
                         // Compared by AppliedInputs.
-                        "Certificates.clientAuthentication",
                         "Certificates.files",
                         "DesiredState.of",
                         "ExternalHost.isNode",

@@ -58,7 +58,6 @@ import io.redtier.operator.rediscluster.resources.AuthSecret;
 import io.redtier.operator.rediscluster.resources.BindingSecret;
 import io.redtier.operator.rediscluster.resources.ClientNetworkPolicy;
 import io.redtier.operator.rediscluster.resources.ClientSecret;
-import io.redtier.operator.rediscluster.resources.ClusterContext;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.DisruptionBudgets;
 import io.redtier.operator.rediscluster.resources.ImageSource;

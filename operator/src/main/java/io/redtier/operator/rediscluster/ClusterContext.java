@@ -1,4 +1,4 @@
-package io.redtier.operator.rediscluster.resources;
+package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.ControllerConfiguration;
@@ -18,12 +18,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 
 /**
- * The SDK's context, except that a lookup returns the set of {@link OwnedObjects} as it is. The SDK would copy the objects
+ * The SDK's context, except that a lookup returns the set of {@code OwnedObjects} as it is. The SDK would copy the objects
  * into a hash set, which hashes all their fields, dozens of times per reconciliation.
  *
  * @param lastResults those of this RedisCluster
  */
-public record ClusterContext(Context<RedisCluster> sdk, LastResults lastResults)
+record ClusterContext(Context<RedisCluster> sdk, LastResults lastResults)
         implements Context<RedisCluster>, LastResults.Holder {
 
     @Override
