@@ -1896,7 +1896,8 @@ spec:
                   downAfter:
                     default: 5s
                     description: 'Time without a response after which a sentinel considers
-                      the primary down. Default: 5s.'
+                      the primary down. Values below 1100ms can cause repeated failovers.
+                      Default: 5s.'
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string

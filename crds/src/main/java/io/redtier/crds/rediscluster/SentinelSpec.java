@@ -45,7 +45,8 @@ public class SentinelSpec {
     @Default("2")
     private Integer quorum;
 
-    @JsonPropertyDescription("Time without a response after which a sentinel considers the primary down. Default: 5s.")
+    @JsonPropertyDescription("Time without a response after which a sentinel considers the primary down."
+            + " Values below 1100ms can cause repeated failovers. Default: 5s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
