@@ -1,5 +1,6 @@
 package io.redtier.benchmarks.rediscluster;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,6 +27,7 @@ import redis.clients.jedis.Jedis;
 @Command(name = "backup-benchmark")
 public final class BackupBenchmark implements Callable<Integer> {
     private static final String NAMESPACE = "bench-backup";
+    private static final String NEXT_TO_PRIMARY = "next-to-primary";
     private static final int PORT = 6379;
     private static final int VALUE_BYTES = 100;
     private static final double MOST_SLOWER = 1.1;
@@ -44,7 +46,7 @@ public final class BackupBenchmark implements Callable<Integer> {
     @Option(names = "--keys", defaultValue = "1000000")
     private int count;
 
-    @Option(names = "--rounds", defaultValue = "4")
+    @Option(names = "--rounds", defaultValue = "3")
     private int rounds;
 
     @Option(names = "--assign-cpus", description = "The script of that name; only for the real cluster.")
@@ -59,6 +61,9 @@ public final class BackupBenchmark implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
+        if (assignCpus != null) {
+            config.setClientKeyAlgo("EC"); // The client takes every PKCS#8 key for an RSA key.
+        }
         try (KubernetesClient opened =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             client = opened;
@@ -82,8 +87,12 @@ public final class BackupBenchmark implements Callable<Integer> {
         System.out.printf(
                 "  Real cluster, %,d keys: the primary is on %s, the replica on %s, the backups on %s, the operator on %s%n",
                 count, primaryNode, pod(cluster, false).getSpec().getNodeName(), backupNode(), operatorNodes());
+        // Created early, because binding takes up to 15 s, which must not dilute a window.
+        latency.createClaim(NEXT_TO_PRIMARY, availableVolume(primaryNode));
         compare(latency, CpuLayout.SEPARATE, primaryNode);
-        latency.createClaim("next-to-primary", availableVolume(primaryNode));
+        TestCluster.await("the claim is bound", () -> "Bound"
+                .equals(claim(NEXT_TO_PRIMARY).getStatus().getPhase()));
+        latency.useClaim(NEXT_TO_PRIMARY);
         compare(latency, CpuLayout.SHARED, primaryNode);
         reportPriority(probe);
     }
@@ -108,13 +117,15 @@ public final class BackupBenchmark implements Callable<Integer> {
 
     /** The volume is local, so all backups run on the Kubernetes node that the scheduler chose for the first one. */
     private String backupNode() {
-        String volume = client.persistentVolumeClaims()
-                .inNamespace(NAMESPACE)
-                .withName("backups")
-                .get()
-                .getSpec()
-                .getVolumeName();
+        String volume = claim("backups").getSpec().getVolumeName();
         return volume.substring(0, volume.lastIndexOf('-'));
+    }
+
+    private PersistentVolumeClaim claim(String name) {
+        return client.persistentVolumeClaims()
+                .inNamespace(NAMESPACE)
+                .withName(name)
+                .get();
     }
 
     private String operatorNodes() {
@@ -159,6 +170,7 @@ public final class BackupBenchmark implements Callable<Integer> {
     private BackupLatency warmedUp(TestCluster cluster, LatencyProbe probe) throws Exception {
         BackupLatency latency = new BackupLatency(client, NAMESPACE, probe, connector(cluster, false));
         latency.createClaim("backups", "");
+        latency.useClaim("backups");
         latency.warmUp();
         return latency;
     }

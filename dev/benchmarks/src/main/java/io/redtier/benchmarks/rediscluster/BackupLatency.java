@@ -12,8 +12,7 @@ import redis.clients.jedis.Jedis;
 
 /** Measures the primary's latency in alternating windows: BGSAVE on the only replica, and a backup from that replica. */
 final class BackupLatency {
-    /** One BGSAVE is too short for a p99, so a window repeats it. */
-    private static final Duration SAVING = Duration.ofSeconds(2);
+    private static final Duration IDLE = Duration.ofSeconds(2);
 
     /** Kubernetes needs this time to remove the containers and volumes of a deleted pod. */
     private static final Duration SETTLING = Duration.ofMillis(1500);
@@ -40,12 +39,11 @@ final class BackupLatency {
     }
 
     /**
-     * Creates the claim for the following backups.
+     * Creates a claim for backups.
      *
      * @param volume the PersistentVolume; empty to leave the choice to the scheduler
      */
     void createClaim(String name, String volume) {
-        claim = name;
         client.resource("""
                         apiVersion: v1
                         kind: PersistentVolumeClaim
@@ -54,42 +52,49 @@ final class BackupLatency {
                         """.formatted(name, namespace, volume)).create();
     }
 
+    /** Sends the following backups to this claim. */
+    void useClaim(String name) {
+        claim = name;
+    }
+
     /** Makes one backup that does not count: it binds the volume, and loads the code of the operator and of this program. */
     void warmUp() throws Exception {
         backupWindow("");
     }
 
-    /** Prints each round, and returns the median p99 during backups divided by the median p99 during BGSAVE. */
+    /**
+     * Prints each window, and returns the p99 of all requests during backups divided by that during BGSAVE. Both kinds of window
+     * are equally long, so that they contain equally much periodic work, such as the kubelet's probes.
+     */
     double compare(int rounds, String clientCpus) throws Exception {
-        print("idle", probe.during(clientCpus, () -> Thread.sleep(SAVING.toMillis())));
+        print("idle", probe.during(clientCpus, () -> Thread.sleep(IDLE.toMillis())));
         List<Window> saving = new ArrayList<>();
         List<Window> backingUp = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
+            Window backup = print("backup", backupWindow(clientCpus));
+            backingUp.add(backup);
             try (Jedis jedis = replica.get()) {
-                saving.add(print("BGSAVE", probe.during(clientCpus, () -> save(jedis))));
+                saving.add(print("BGSAVE", probe.during(clientCpus, () -> saveRepeatedly(jedis, backup.length()))));
             }
-            backingUp.add(print("backup", backupWindow(clientCpus)));
         }
-        System.out.printf(
-                "    median p99: %.3f ms with BGSAVE, %.3f ms with a backup%n",
-                medianP99(saving), medianP99(backingUp));
-        return medianP99(backingUp) / medianP99(saving);
+        return print("all backups", Window.pooled(backingUp)).quantileMillis(0.99)
+                / print("all BGSAVEs", Window.pooled(saving)).quantileMillis(0.99);
     }
 
     private static Window print(String what, Window window) {
         System.out.printf(
-                "    %-6s %5.1f s %,7d requests   p50 %.3f ms   p99 %.3f ms   p99.9 %.3f ms%n",
-                what, window.seconds(), window.requests(), window.p50(), window.p99(), window.p999());
+                "    %-11s %5.1f s %,7d requests   p50 %.3f ms   p99 %.3f ms   p99.9 %.3f ms%n",
+                what,
+                window.length().toMillis() / 1e3,
+                window.nanos().size(),
+                window.quantileMillis(0.5),
+                window.quantileMillis(0.99),
+                window.quantileMillis(0.999));
         return window;
     }
 
-    private static double medianP99(List<Window> windows) {
-        double[] sorted = windows.stream().mapToDouble(Window::p99).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
-    }
-
-    private static void save(Jedis replica) throws Exception {
-        long end = System.nanoTime() + SAVING.toNanos();
+    private static void saveRepeatedly(Jedis replica, Duration length) throws Exception {
+        long end = System.nanoTime() + length.toNanos();
         do {
             replica.bgsave();
             TestCluster.await(

@@ -3,7 +3,8 @@ package io.redtier.benchmarks.rediscluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,17 +30,21 @@ final class LatencyProbe {
         void run() throws Exception;
     }
 
-    /** The latencies during one piece of work, in milliseconds. */
-    record Window(double seconds, int requests, double p50, double p99, double p999) {
-        static Window of(double seconds, long... nanos) {
-            long[] sorted = nanos.clone();
-            Arrays.sort(sorted);
-            return new Window(
-                    seconds, sorted.length, quantile(sorted, 0.5), quantile(sorted, 0.99), quantile(sorted, 0.999));
+    /** The latencies during one piece of work, in ascending order. */
+    record Window(Duration length, List<Long> nanos) {
+        Window {
+            nanos = nanos.stream().sorted().toList();
         }
 
-        private static double quantile(long[] sorted, double share) {
-            return sorted[(int) (sorted.length * share)] / 1e6;
+        /** Returns one window with the requests of all. */
+        static Window pooled(List<Window> windows) {
+            return new Window(
+                    windows.stream().map(Window::length).reduce(Duration.ZERO, Duration::plus),
+                    windows.stream().flatMap(window -> window.nanos().stream()).toList());
+        }
+
+        double quantileMillis(double share) {
+            return nanos.get((int) (nanos.size() * share)) / 1e6;
         }
     }
 
@@ -74,7 +79,9 @@ final class LatencyProbe {
         } finally {
             done.set(true);
         }
-        return Window.of((System.nanoTime() - begin) / 1e9, reads.get());
+        return new Window(
+                Duration.ofNanos(System.nanoTime() - begin),
+                LongStream.of(reads.get()).boxed().toList());
     }
 
     private long[] read(Jedis jedis, AtomicBoolean done) {
