@@ -133,24 +133,24 @@ final class BackupContainer {
      * @param given the resources that the spec sets; may be null
      */
     Container container(String command, Map<String, Object> more, ResourceRequirements given) {
-        return container(command, more, given, FALLBACK);
+        return containerWith(command, more, fit(given == null ? defaults() : given, given, FALLBACK));
     }
 
     /** Returns the same container with the low default CPU request of {@link BackupPriority}. */
     Container backgroundContainer(String command, Map<String, Object> more, ResourceRequirements given) {
-        return container(command, more, given, BackupPriority.withLowCpuRequest(FALLBACK, limits));
+        ResourceRequirements wanted = given == null
+                ? BackupPriority.withLowCpuRequest(defaults(), limits)
+                : BackupPriority.withDefaultCpuRequest(given, limits);
+        return containerWith(command, more, fit(wanted, given, FALLBACK));
     }
 
-    private Container container(
-            String command, Map<String, Object> more, ResourceRequirements given, ResourceRequirements fallback) {
-        ResourceRequirements resources = fit(
-                given == null
-                        ? new ResourceRequirementsBuilder(fallback)
-                                .removeFromLimits(Amounts.CPU)
-                                .build()
-                        : given,
-                given,
-                fallback);
+    private static ResourceRequirements defaults() {
+        return new ResourceRequirementsBuilder(FALLBACK)
+                .removeFromLimits(Amounts.CPU)
+                .build();
+    }
+
+    private Container containerWith(String command, Map<String, Object> more, ResourceRequirements resources) {
         Map<String, Object> configuration = new LinkedHashMap<>();
         configuration.put("destination", storage());
         configuration.putAll(more);

@@ -173,8 +173,8 @@ public final class BackupJob {
     private static ResourceRequirements verifyResources(
             BackupContainer tool, RedisCluster cluster, NamespaceLimits limits) {
         Optional<ResourceRequirements> given = spec(cluster).map(BackupSpec::getVerifyResources);
-        ResourceRequirements base = given.orElseGet(
-                () -> BackupPriority.withLowCpuRequest(tool.redis().getResources(), limits));
+        ResourceRequirements base = given.map(own -> BackupPriority.withDefaultCpuRequest(own, limits))
+                .orElseGet(() -> BackupPriority.withLowCpuRequest(tool.redis().getResources(), limits));
         return tool.fit(
                 NodeMemoryLimit.recentPeak(cluster)
                         .map(bytes -> withRoomFor(bytes, base))

@@ -32,6 +32,11 @@ final class BackupPriority {
                 .build();
     }
 
+    /** Keeps a CPU request that a user has set. Without any request, Kubernetes would use the limit or the namespace's default. */
+    static ResourceRequirements withDefaultCpuRequest(ResourceRequirements given, NamespaceLimits limits) {
+        return Amounts.request(given, Amounts.CPU).isPresent() ? given : withLowCpuRequest(given, limits);
+    }
+
     /** Returns {@code resources}, which may be null, without their CPU request. */
     static ResourceRequirements withoutCpuRequest(ResourceRequirements resources) {
         return builder(resources).removeFromRequests(Amounts.CPU).build();

@@ -113,6 +113,12 @@ class BackupResourcesTest {
         assertThat(cpuRequests(backup(redis, new NamespaceLimits(List.of(podMin), List.of()))))
                 .containsExactly("100m", "100m");
 
+        cluster.getSpec().getBackup().setVerifyResources(resources("memory: 1Gi", "cpu: '2'"));
+        cluster.getSpec().getBackup().setResources(resources("", "memory: 1Gi"));
+        assertThat(cpuRequests(backup(redis, NamespaceLimits.NONE)))
+                .as("the spec sets no CPU request")
+                .containsExactly("10m", "10m");
+
         cluster.getSpec().getBackup().setVerifyResources(resources("cpu: 300m", ""));
         cluster.getSpec().getBackup().setResources(resources("cpu: 200m", ""));
         assertThat(cpuRequests(backup(redis, NamespaceLimits.NONE))).containsExactly("300m", "200m");
