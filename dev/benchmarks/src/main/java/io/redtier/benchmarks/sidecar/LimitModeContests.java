@@ -35,9 +35,10 @@ final class LimitModeContests {
     /** While the other contestants have their turns, all subjects become quiet. They are busy again after a second. */
     private static final Duration LEAD_IN = Duration.ofSeconds(1);
 
-    private static final Duration WARM_UP_PASS = Duration.ofSeconds(4);
-    /** The share of a core below which the JIT compiler counts as idle. */
-    private static final double WARM = 0.05;
+    private static final Duration CONTEST_WARM_UP = Duration.ofSeconds(6);
+    private static final Duration WARM_UP_PASS = Duration.ofSeconds(3);
+    /** The share of a core below which the JIT compilers count as idle. */
+    private static final double IDLE_CORES = 0.05;
 
     private final Report report;
     private final RedisProcess redis;
@@ -57,8 +58,7 @@ final class LimitModeContests {
      * Runs all comparisons. One sidecar has both limits, and the path selects the limit.
      *
      * @param nginx null leaves out the responses from the near cache
-     * @param warmUp for how long at most the sidecar without policies gets requests before the first comparison. The other
-     *     sidecar has more code to compile, and gets twice as long
+     * @param warmUp for how long at most the sidecars get requests before the first comparison
      */
     void run(Servers servers, Server app, Server nginx, Duration warmUp) throws IOException {
         Map<String, LimitEntry> limits =
@@ -69,11 +69,18 @@ final class LimitModeContests {
                 Proxy other = nginx == null ? null : new Proxy("nginx", nginx, app)) {
             Map<String, IntSupplier> populations = new TreeMap<>(Map.of("one", () -> 0, "skewed", this::skewed));
             List<Operation> all = new ArrayList<>();
-            for (String path : List.of(FORWARDED + EXACT, FORWARDED + RESERVED, NEAR + EXACT, NEAR + RESERVED)) {
-                populations.values().forEach(subject -> all.add(sidecar.requests(path, subject)));
+            for (IntSupplier subject : populations.values()) {
+                all.add(bare.requests(FORWARDED + EXACT, subject));
+                for (String path : List.of(FORWARDED + EXACT, FORWARDED + RESERVED, NEAR + EXACT, NEAR + RESERVED)) {
+                    all.add(sidecar.requests(path, subject));
+                }
             }
-            warmUp(bare, List.of(bare.requests(FORWARDED + EXACT, this::skewed)), warmUp);
-            warmUp(sidecar, all, warmUp.multipliedBy(2));
+            List<Proxy> sidecars = List.of(bare, sidecar);
+            long start = System.nanoTime();
+            warmUp(sidecars, all, warmUp);
+            report.say(
+                    "warmed up for %.0f s, in which the sidecars' JIT compilers used %.0f s of CPU time",
+                    (System.nanoTime() - start) / 1e9, compilerMicros(sidecars) / 1e6);
             populations.forEach((subjects, subject) -> {
                 compare(subjects + "-bare", FORWARDED, subject, sidecar, bare, OF_BARE);
                 if (other != null) {
@@ -83,20 +90,21 @@ final class LimitModeContests {
         }
     }
 
-    /** Sends each kind of request in turn, until the sidecar's JIT compiler is nearly idle. */
-    private void warmUp(Proxy proxy, List<Operation> operations, Duration longest) {
+    /** Sends each kind of request in turn, until the JIT compilers of the sidecars are nearly idle. */
+    private static void warmUp(List<Proxy> sidecars, List<Operation> operations, Duration longest) {
         long start = System.nanoTime();
-        double compiling;
+        double cores;
         do {
-            long before = CpuTimes.ofThreads(proxy.pids.proxy(), CpuTimes.COMPILERS);
+            long before = compilerMicros(sidecars);
             operations.forEach(one -> Load.run(one, THREADS, WARM_UP_PASS.dividedBy(operations.size())));
-            compiling = (CpuTimes.ofThreads(proxy.pids.proxy(), CpuTimes.COMPILERS) - before)
-                    * 1e3
-                    / WARM_UP_PASS.toNanos();
-        } while (compiling > WARM && System.nanoTime() - start < longest.toNanos());
-        report.say(
-                "warmed up the %s for %.0f s; its compiler last used %.2f of a core",
-                proxy.name, (System.nanoTime() - start) / 1e9, compiling);
+            cores = (compilerMicros(sidecars) - before) * 1e3 / WARM_UP_PASS.toNanos();
+        } while (cores > IDLE_CORES && System.nanoTime() - start < longest.toNanos());
+    }
+
+    private static long compilerMicros(List<Proxy> sidecars) {
+        return sidecars.stream()
+                .mapToLong(one -> CpuTimes.ofThreads(one.pids.proxy(), CpuTimes.COMPILERS))
+                .sum();
     }
 
     private void compare(String name, String path, IntSupplier subject, Proxy sidecar, Proxy peer, double goal) {
@@ -107,6 +115,8 @@ final class LimitModeContests {
         turns.put(EXACT, sidecar.turns(sidecar.requests(path + EXACT, subject), Duration.ZERO));
         turns.put(RESERVED, sidecar.turns(reserved, LEAD_IN));
         turns.forEach((contestant, metered) -> contest.with(contestant, metered.operation(), metered));
+        // Sustained load of one kind takes branches that the mixed load did not take.
+        warmUp(List.of(sidecar), List.of(turns.get(EXACT).operation(), reserved), CONTEST_WARM_UP);
         report.raw(contest.run(effort));
         report.say("%s", MeteredTurns.HEADING);
         turns.forEach((contestant, metered) -> report.say("%s", metered.describe(contestant)));

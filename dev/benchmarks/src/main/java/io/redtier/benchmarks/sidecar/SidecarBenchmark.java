@@ -45,7 +45,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
     private static final String SIDECAR = "sidecar";
     private static final String NGINX = "nginx";
 
-    @Option(names = "--quick", description = "Short rounds: about nine minutes in all.")
+    @Option(names = "--quick", description = "Short rounds: about ten minutes in all.")
     private boolean quick;
 
     /** The parts that can run alone. */
@@ -116,7 +116,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
             if (only != Part.TOKENS) {
                 new LimitModeContests(
                                 report, redis, new Effort(Duration.ofMillis(500), effort.rounds(), effort.slice()))
-                        .run(servers, app, other, Duration.ofSeconds(quick ? 24 : 60));
+                        .run(servers, app, other, Duration.ofSeconds(quick ? 60 : 180));
             }
             if (only != Part.LIMITS) {
                 TokenContests tokens = new TokenContests(report, servers, app, redis);
