@@ -21,7 +21,7 @@ final class EventLoops {
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false))
                 // One more for health and metrics.
-                .setEventLoopPoolSize(count() + 1));
+                .setEventLoopPoolSize(proxyCount() + 1));
     }
 
     /**
@@ -30,6 +30,14 @@ final class EventLoops {
      */
     static int count() {
         return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    }
+
+    /**
+     * Returns the number of event loops for the proxy: as {@link #count}, but two from two CPUs on. Forwarding, hits in the
+     * near cache and reserved tokens need no other thread, so one event loop would leave the second CPU idle.
+     */
+    static int proxyCount() {
+        return Math.max(count(), Math.min(2, Runtime.getRuntime().availableProcessors()));
     }
 
     /** @throws IllegalStateException if the future fails or takes too long */

@@ -97,7 +97,7 @@ public final class Sidecar implements AutoCloseable {
                     proxyVerticles.add(proxyVerticle);
                     return proxyVerticle;
                 },
-                new DeploymentOptions().setInstances(config.listenPort() == 0 ? 1 : EventLoops.count())));
+                new DeploymentOptions().setInstances(config.listenPort() == 0 ? 1 : EventLoops.proxyCount())));
         management = EventLoops.await(vertx.createHttpServer()
                 .requestHandler(new Management(
                         redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))
