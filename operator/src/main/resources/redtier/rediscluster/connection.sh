@@ -41,7 +41,11 @@ ask_connection() {
   if true >"$pipe.replies" && printf '%s\nPING %s\n' "$4" "$end" 1<>"$pipe"; then
     for pause in 0.02 0.1 0.5; do # POSIX sh cannot read with a timeout
       sleep "$pause"
-      if read_replies; then return 0; fi
+      read_replies || continue
+      # If the server had closed the connection, redis-cli loses a command, and reconnects for the next one.
+      case "
+$answer" in *"
+Error:"*) break ;; *) return 0 ;; esac
     done
   fi
   close_connection "$1" "$2" "$3"

@@ -52,6 +52,9 @@ class InfrequentProbeIT {
     @Test
     void probesReuseOneConnectionAndSurviveItsLoss() throws IOException {
         awaitProbeWithoutNewConnection();
+        redis.clientKill(new ClientKillParams().type(ClientType.NORMAL));
+        assertThat(probe(ONE_CHECK)).as("a closed connection fails no check").isZero();
+        awaitProbeWithoutNewConnection();
 
         Files.writeString(directory.resolve("users/probe"), "not-what-redis-has");
         redis.clientKill(new ClientKillParams().type(ClientType.NORMAL));
