@@ -19,6 +19,7 @@ final class PodHosts {
     private record Entry(String namespace, String hostname, String podIp) {}
 
     private final Map<Path, Entry> files = new HashMap<>();
+    private final Map<String, String> linesByNamespace = new HashMap<>();
     private List<HostsFile.Name> names = List.of();
 
     /** Writes a pod's file and keeps it current until it is removed. */
@@ -38,6 +39,7 @@ final class PodHosts {
             return;
         }
         names = List.copyOf(current);
+        linesByNamespace.clear();
         files.forEach((file, entry) -> {
             try {
                 write(file, entry);
@@ -49,8 +51,8 @@ final class PodHosts {
 
     /** One write, padded to the old length, so that a reader never finds half of the old text behind the new one. */
     private void write(Path file, Entry entry) throws IOException {
-        byte[] text = HostsFile.render(entry.namespace(), entry.hostname(), entry.podIp(), names)
-                .getBytes(StandardCharsets.UTF_8);
+        String shared = linesByNamespace.computeIfAbsent(entry.namespace(), namespace -> HostsFile.sharedLines(namespace, names));
+        byte[] text = (HostsFile.ownLines(entry.hostname(), entry.podIp()) + shared).getBytes(StandardCharsets.UTF_8);
         int old = Files.exists(file) ? (int) Files.size(file) : 0;
         byte[] padded = Arrays.copyOf(text, Math.max(text.length, old));
         Arrays.fill(padded, text.length, padded.length, (byte) '\n');

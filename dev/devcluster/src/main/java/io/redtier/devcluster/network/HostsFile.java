@@ -18,15 +18,14 @@ public final class HostsFile {
 
     private HostsFile() {}
 
-    /**
-     * The file of one pod.
-     *
-     * @param namespace the pod's, in which names are known without it
-     * @param hostname the pod's own name
-     */
-    public static String render(String namespace, String hostname, String podIp, List<Name> names) {
-        StringBuilder text = new StringBuilder("127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n");
-        text.append(podIp).append('\t').append(hostname).append('\n');
+    /** Returns the start of the file, which differs for every pod. */
+    public static String ownLines(String hostname, String podIp) {
+        return "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n" + podIp + "\t" + hostname + "\n";
+    }
+
+    /** Returns the rest of the file, which is the same for all pods of a namespace. */
+    public static String sharedLines(String namespace, List<Name> names) {
+        StringBuilder text = new StringBuilder();
         for (Name name : names) {
             String aliases = String.join(" ", aliases(namespace, name));
             for (String address : Set.copyOf(name.addresses()).stream().sorted().toList()) {

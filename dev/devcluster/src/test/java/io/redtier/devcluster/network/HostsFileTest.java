@@ -8,10 +8,8 @@ import org.junit.jupiter.api.Test;
 class HostsFileTest {
     @Test
     void knowsShortNamesOfItsOwnNamespaceOnly() {
-        String text = HostsFile.render(
+        String text = HostsFile.ownLines("web-0", "127.64.0.9") + HostsFile.sharedLines(
                 "shop",
-                "web-0",
-                "127.64.0.9",
                 List.of(
                         new HostsFile.Name("shop", "redis", List.of("127.96.0.1")),
                         new HostsFile.Name("other", "redis", List.of("127.96.0.2")),
