@@ -51,7 +51,8 @@ final class PodHosts {
 
     /** One write, padded to the old length, so that a reader never finds half of the old text behind the new one. */
     private void write(Path file, Entry entry) throws IOException {
-        String shared = linesByNamespace.computeIfAbsent(entry.namespace(), namespace -> HostsFile.sharedLines(namespace, names));
+        String shared = linesByNamespace.computeIfAbsent(
+                entry.namespace(), namespace -> HostsFile.sharedLines(namespace, names));
         byte[] text = (HostsFile.ownLines(entry.hostname(), entry.podIp()) + shared).getBytes(StandardCharsets.UTF_8);
         int old = Files.exists(file) ? (int) Files.size(file) : 0;
         byte[] padded = Arrays.copyOf(text, Math.max(text.length, old));

@@ -8,14 +8,15 @@ import org.junit.jupiter.api.Test;
 class HostsFileTest {
     @Test
     void knowsShortNamesOfItsOwnNamespaceOnly() {
-        String text = HostsFile.ownLines("web-0", "127.64.0.9") + HostsFile.sharedLines(
-                "shop",
-                List.of(
-                        new HostsFile.Name("shop", "redis", List.of("127.96.0.1")),
-                        new HostsFile.Name("other", "redis", List.of("127.96.0.2")),
-                        new HostsFile.Name("shop", "nodes", List.of("127.64.0.2", "127.64.0.1")),
-                        new HostsFile.Name("shop", "redis-0.nodes", List.of("127.64.0.1")),
-                        new HostsFile.Name("shop", "empty", List.of())));
+        String text = HostsFile.ownLines("web-0", "127.64.0.9")
+                + HostsFile.sharedLines(
+                        "shop",
+                        List.of(
+                                new HostsFile.Name("shop", "redis", List.of("127.96.0.1")),
+                                new HostsFile.Name("other", "redis", List.of("127.96.0.2")),
+                                new HostsFile.Name("shop", "nodes", List.of("127.64.0.2", "127.64.0.1")),
+                                new HostsFile.Name("shop", "redis-0.nodes", List.of("127.64.0.1")),
+                                new HostsFile.Name("shop", "empty", List.of())));
 
         assertThat(text).isEqualTo("""
                         127.0.0.1\tlocalhost
