@@ -62,15 +62,21 @@ class WorkloadIsolationIT {
         assertIsolated("isolated-standalone");
 
         Map<String, String> login = binding("isolated-standalone");
-        try (Jedis before = as(login, primary("isolated-standalone").getIp(), 6379)) {
+        // Not from the RedisCluster's status, which may report the crash only after Redis is back.
+        String ip = client().pods()
+                .inNamespace("isolated-standalone")
+                .withName("shop-0")
+                .get()
+                .getStatus()
+                .getPodIP();
+        try (Jedis before = as(login, ip, 6379)) {
             client().resources(CachePolicy.class)
                     .inNamespace("isolated-standalone")
                     .delete();
             client().resources(RateLimitPolicy.class)
                     .inNamespace("isolated-standalone")
                     .delete();
-            eventually("the user goes with the last policy", () -> assertThatThrownBy(
-                            () -> as(login, primary("isolated-standalone").getIp(), 6379))
+            eventually("the user goes with the last policy", () -> assertThatThrownBy(() -> as(login, ip, 6379))
                     .isInstanceOf(JedisAccessControlException.class));
             assertThatThrownBy(before::ping).isInstanceOf(JedisException.class);
         }

@@ -141,11 +141,7 @@ class ShardGateIT {
         pods.signal("shop-1", "STOP");
         CompletableFuture.delayedExecutor(3200, TimeUnit.MILLISECONDS).execute(() -> pods.signal("shop-1", "CONT"));
         until("the replica leads", () -> !node(REPLICA).slots().isEmpty());
-        try {
-            until("it follows the replica", () -> isInSync("shop-0"));
-        } catch (ConditionTimeoutException e) {
-            throw new AssertionError(pods.log("shop-0") + pods.log(REPLICA), e);
-        }
+        until("it follows the replica", () -> isInSync("shop-0"));
 
         assertThat(keys(REPLICA)).isEqualTo(1);
         assertThat(keys("shop-0")).isEqualTo(1);
@@ -219,11 +215,19 @@ class ShardGateIT {
                 .orElseThrow();
     }
 
-    private static void until(String what, BooleanSupplier holds) {
-        await(what)
-                .atMost(Duration.ofSeconds(90))
-                .pollInterval(Duration.ofMillis(300))
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .until(holds::getAsBoolean);
+    private void until(String what, BooleanSupplier holds) {
+        try {
+            await(what)
+                    .atMost(Duration.ofSeconds(90))
+                    .pollInterval(Duration.ofMillis(300))
+                    .ignoreExceptionsInstanceOf(JedisException.class)
+                    .until(holds::getAsBoolean);
+        } catch (ConditionTimeoutException e) {
+            StringBuilder logs = new StringBuilder("Timed out until " + what);
+            Stream.concat(PRIMARIES.stream(), Stream.of(REPLICA))
+                    .forEach(pod ->
+                            logs.append("\nLog of ").append(pod).append(":\n").append(pods.log(pod)));
+            throw new AssertionError(logs.toString(), e);
+        }
     }
 }
