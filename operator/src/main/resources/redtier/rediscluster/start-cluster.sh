@@ -50,25 +50,36 @@ is_followed() {
   for peer in $PEERS; do cli "$peer" 6379 INFO replication & done | tr -d '\r' | grep -qxF "master_host:$POD_IP"
 }
 
-# Whether there is a reason to stay down: see above.
-is_being_replaced() {
-  answers=$(for peer in $PEERS; do ask "$peer" & done; wait)
-  case $answers in
-    *replaced*) is_followed; return ;;
-    *successor*) ;;
-    *) return 1 ;;
-  esac
+# Whether $answers say that the slots of this node belong to another node.
+is_replaced() {
+  case $answers in *replaced*) ;; *) return 1 ;; esac
+}
+
+# Whether $answers name a replica with the data, and enough primaries to elect it.
+can_elect_successor() {
+  case $answers in *successor*) ;; *) return 1 ;; esac
   echo "$answers" | awk '$1 == "voter" { voters++; if ($2 > owners) owners = $2 } END { exit !(voters * 2 > owners) }'
 }
 
-# Asks again before a wait ends without a promotion, because one late answer looks like a missing voter or replica.
-is_still_being_replaced() {
-  [ -e "$run/waiting" ] && ! is_replaced && is_being_replaced
+ask_peers() {
+  for peer in $PEERS; do ask "$peer" & done
+  wait
+}
+
+# Whether there is a reason to stay down: see above. Sets $answers.
+is_being_replaced() {
+  asked_at=$(date +%s)
+  answers=$(ask_peers)
+  # A late answer looks like a missing voter or replica, so the peers get more time if a question may have timed out.
+  if ! is_replaced && ! can_elect_successor && [ $(($(date +%s) - asked_at)) -ge 2 ]; then
+    answers=$(reply_seconds=10; ask_peers)
+  fi
+  if is_replaced; then is_followed; else can_elect_successor; fi
 }
 
 wait_for_failover() {
   since=$(date +%s)
-  while is_being_replaced || is_still_being_replaced; do
+  while is_being_replaced; do
     if [ $(($(date +%s) - since)) -ge "$GATE_SECONDS" ]; then
       log "nobody was promoted in $GATE_SECONDS s"
       break
@@ -85,10 +96,6 @@ wait_for_failover() {
 # Whether this node owned slots or was a replica when it was last up.
 has_place() {
   [ -s "$nodes" ] && awk '$3 ~ /myself/ && ($3 ~ /slave/ || NF > 8) { found = 1 } END { exit !found }' "$nodes"
-}
-
-is_replaced() {
-  for peer in $PEERS; do ask "$peer" & done | grep -q replaced
 }
 
 # The key of this node's shard, where it has a place: Redis writes it down with its data when the operator gives it one

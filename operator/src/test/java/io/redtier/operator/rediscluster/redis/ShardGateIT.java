@@ -137,9 +137,9 @@ class ShardGateIT {
         pods.kill("shop-0");
         pods.restartContainer("shop-0");
         until("it waits", () -> pods.log("shop-0").contains("waiting for the others to promote it"));
-        // A voter misses one round of questions, as on a busy Kubernetes node.
+        // A voter misses several rounds of questions, as on a busy Kubernetes node.
         pods.signal("shop-1", "STOP");
-        CompletableFuture.delayedExecutor(3200, TimeUnit.MILLISECONDS).execute(() -> pods.signal("shop-1", "CONT"));
+        CompletableFuture.delayedExecutor(7500, TimeUnit.MILLISECONDS).execute(() -> pods.signal("shop-1", "CONT"));
         until("the replica leads", () -> !node(REPLICA).slots().isEmpty());
         until("it follows the replica", () -> isInSync("shop-0"));
 
