@@ -173,8 +173,12 @@ class IdentityLimitsIT {
                 .method("GET")
                 .path("/")
                 .headers(name -> {
+                    // Later stages read other headers, in the caller's thread if the verification has finished first.
+                    if (!name.equals("Authorization")) {
+                        return "";
+                    }
                     lastReader[0] = Thread.currentThread();
-                    return name.equals("Authorization") ? token : "";
+                    return token;
                 })
                 .build();
 
