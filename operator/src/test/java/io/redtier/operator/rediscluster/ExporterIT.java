@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.devcluster.EmbeddedCluster;
@@ -18,7 +19,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,14 +100,7 @@ class ExporterIT {
             figures(shop);
             String before = shop.pods(Labels.EXPORTER).get(0).getMetadata().getUid();
 
-            shop.client()
-                    .resources(io.redtier.crds.rediscluster.RedisCluster.class)
-                    .inNamespace(shop.namespace())
-                    .withName("shop")
-                    .edit(cluster -> {
-                        cluster.getMetadata().setAnnotations(Map.of("redtier.io/rotate-passwords", "now"));
-                        return cluster;
-                    });
+            shop.annotate("redtier.io/rotate-passwords", "now");
 
             await("an exporter with the new password")
                     .atMost(ClusterUnderTest.PATIENCE)
@@ -142,7 +135,9 @@ class ExporterIT {
 
     private static String read(ClusterUnderTest shop) throws IOException, InterruptedException {
         String address = shop.pods(Labels.EXPORTER).stream()
-                .map(pod -> pod.getStatus().getPodIP())
+                .map(Pod::getStatus)
+                .filter(status -> status != null && status.getPodIP() != null)
+                .map(PodStatus::getPodIP)
                 .findFirst()
                 .orElseThrow(() -> new IOException("no exporter"));
         return HttpClient.newHttpClient()

@@ -63,7 +63,10 @@ class LiveConfigIT {
             awaitDirective(shop, "maxmemory-policy", "allkeys-lru");
             awaitDirective(shop, "client-query-buffer-limit", String.valueOf(2 << 20));
             awaitDirective(shop, "min-replicas-to-write", "1");
-            assertThat(file(shop)).contains("timeout 200\n", "maxmemory-policy allkeys-lru\n");
+            await("the ConfigMap has the directives too")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(file(shop)).contains("timeout 200\n", "maxmemory-policy allkeys-lru\n"));
             shop.awaitEvents("ConfigurationSet");
 
             set(shop, "timeout", "7");
@@ -173,8 +176,8 @@ class LiveConfigIT {
     /** By hand, on the first node. */
     private static void set(ClusterUnderTest shop, String name, String value) {
         try (Jedis jedis = shop.connectTo(shop.status().getNodes().get(0))) {
-            jedis.configSet(name, value);
-            assertThat(jedis.configGet(name)).containsEntry(name, value);
+            // The operator may revert the value before it could be read back.
+            assertThat(jedis.configSet(name, value)).isEqualTo("OK");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -69,18 +70,22 @@ class NetworkPolicyIT {
             shop.awaitCondition("NetworkIsolated", "False", "NetworkOpen");
 
             // As an earlier operator leaves the status, which knows no such condition.
-            shop.client()
-                    .resources(RedisCluster.class)
-                    .inNamespace(shop.namespace())
-                    .withName("shop")
-                    .editStatus(cluster -> {
-                        cluster.getStatus()
-                                .setConditions(cluster.getStatus().getConditions().stream()
-                                        .filter(condition ->
-                                                !condition.getType().equals("NetworkIsolated"))
-                                        .toList());
-                        return cluster;
-                    });
+            await("the condition is removed")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    // The operator may write the status at the same time.
+                    .ignoreExceptionsInstanceOf(KubernetesClientException.class)
+                    .untilAsserted(() -> shop.client()
+                            .resources(RedisCluster.class)
+                            .inNamespace(shop.namespace())
+                            .withName("shop")
+                            .editStatus(cluster -> {
+                                cluster.getStatus()
+                                        .setConditions(cluster.getStatus().getConditions().stream()
+                                                .filter(condition ->
+                                                        !condition.getType().equals("NetworkIsolated"))
+                                                .toList());
+                                return cluster;
+                            }));
 
             shop.awaitCondition("NetworkIsolated", "False", "NetworkOpen");
             assertThat(shop.condition("NetworkIsolated").get().getMessage())

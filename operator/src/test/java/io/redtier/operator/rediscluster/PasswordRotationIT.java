@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
@@ -47,14 +46,7 @@ class PasswordRotationIT {
             Map<String, String> before = shop.binding();
             String administrator = shop.administratorPassword();
             try (MovingWriter writer = new MovingWriter(shop)) {
-                shop.client()
-                        .resources(RedisCluster.class)
-                        .inNamespace("rotated")
-                        .withName("shop")
-                        .edit(cluster -> {
-                            cluster.getMetadata().setAnnotations(Map.of("redtier.io/rotate-passwords", "2026-12"));
-                            return cluster;
-                        });
+                shop.annotate("redtier.io/rotate-passwords", "2026-12");
                 await("all passwords are new")
                         .atMost(ClusterUnderTest.PATIENCE)
                         .until(() -> !shop.binding().get("password").equals(before.get("password"))
@@ -92,14 +84,7 @@ class PasswordRotationIT {
             Set<String> before = shardKeys(shop);
             assertThat(before).hasSize(3);
 
-            shop.client()
-                    .resources(RedisCluster.class)
-                    .inNamespace("rotated-keys")
-                    .withName("shop")
-                    .edit(cluster -> {
-                        cluster.getMetadata().setAnnotations(Map.of("redtier.io/rotate-passwords", "2026-12"));
-                        return cluster;
-                    });
+            shop.annotate("redtier.io/rotate-passwords", "2026-12");
 
             await("each shard has a new key")
                     .atMost(ClusterUnderTest.PATIENCE)

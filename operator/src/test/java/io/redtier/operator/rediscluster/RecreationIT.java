@@ -93,8 +93,9 @@ class RecreationIT {
             set.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
 
             await("another one has the pods").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> {
-                assertThat(set.get()).isNotNull();
-                String present = set.get().getMetadata().getUid();
+                StatefulSet current = set.get();
+                assertThat(current).isNotNull();
+                String present = current.getMetadata().getUid();
                 assertThat(present).isNotEqualTo(removed);
                 assertThat(shop.pods(Labels.REDIS))
                         .hasSize(2)

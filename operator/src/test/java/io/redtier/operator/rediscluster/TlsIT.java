@@ -8,7 +8,6 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
-import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
@@ -133,14 +132,7 @@ class TlsIT {
             shop.awaitCondition("CertificatesValid", "True", "Valid");
             String before = shop.binding().get("ca.crt");
             try (MovingWriter writer = new MovingWriter(shop)) {
-                shop.client()
-                        .resources(RedisCluster.class)
-                        .inNamespace(namespace)
-                        .withName("shop")
-                        .edit(cluster -> {
-                            cluster.getMetadata().setAnnotations(Map.of("redtier.io/renew-authority", "2026"));
-                            return cluster;
-                        });
+                shop.annotate("redtier.io/renew-authority", "2026");
                 await("the new authority signs")
                         .atMost(ClusterUnderTest.PATIENCE)
                         .until(() -> !shop.binding().get("ca.crt").startsWith(before));

@@ -138,8 +138,10 @@ class BusyNodeIT {
             person.configSet("busy-reply-threshold", "0"); // it never says so
             CompletableFuture<?> unused = runForEver();
             await("it says nothing").atMost(PATIENCE).until(() -> isSilent());
+            Map<String, String> unanswered = Map.of("REDTIER_SILENCE_LIMIT", "1", LocalPods.REPLY_SECONDS, "2");
             assertThat(List.of(
-                            pods.probe(NODE, "live", "redis", impatient), pods.probe(NODE, "live", "redis", impatient)))
+                            pods.probe(NODE, "live", "redis", unanswered),
+                            pods.probe(NODE, "live", "redis", unanswered)))
                     .as("silent, and at work")
                     .containsExactly(0, 0);
         }

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,6 +39,9 @@ public final class LocalPods implements AutoCloseable {
     /** The users that every node is started with. */
     public static final UserPlan USERS = UserPlans.plan(PASSWORD);
 
+    /** The variable of common.sh that limits how long a script waits for a reply. */
+    static final String REPLY_SECONDS = "reply_seconds";
+
     private final Path directory;
     private final RedisCluster cluster;
     private final String path;
@@ -44,6 +49,7 @@ public final class LocalPods implements AutoCloseable {
     private final String network = "127." + ThreadLocalRandom.current().nextInt(2, 60) + "."
             + ThreadLocalRandom.current().nextInt(256) + ".";
     private final Map<String, Pod> pods = new LinkedHashMap<>();
+    private final Set<String> frozen = ConcurrentHashMap.newKeySet();
     private Path modules = Path.of("none");
 
     private record Pod(String uid, String ip, Process process, Path log) {}
@@ -179,6 +185,10 @@ public final class LocalPods implements AutoCloseable {
             builder.environment().putAll(environment(name, pods.get(name).uid(), ip(name)));
             builder.environment().put("PATH", path);
             builder.environment().put("REDTIER_TRUST_SECONDS", "0"); // a test asks for what is true now
+            if (script.equals("probe.sh") && frozen.isEmpty()) {
+                // The kubelet repeats a probe that an overloaded machine has delayed, but a test probes once.
+                builder.environment().put(REPLY_SECONDS, "20");
+            }
             builder.environment().putAll(more);
             return builder.start().waitFor();
         } catch (IOException e) {
@@ -195,6 +205,11 @@ public final class LocalPods implements AutoCloseable {
 
     /** Sends the container's process a signal by its name, STOP or CONT for example. */
     public void signal(String name, String signal) {
+        if (signal.equals("STOP")) {
+            frozen.add(name);
+        } else if (signal.equals("CONT")) {
+            frozen.remove(name);
+        }
         try {
             new ProcessBuilder(
                             "kill",
@@ -211,6 +226,7 @@ public final class LocalPods implements AutoCloseable {
 
     /** kill -9. */
     public void kill(String name) {
+        frozen.remove(name);
         Process process = pods.get(name).process();
         List<ProcessHandle> children = new ArrayList<>(process.descendants().toList());
         process.destroyForcibly();

@@ -77,7 +77,7 @@ class SwitchoverIT {
                     return true;
                 });
         for (String sentinel : SENTINELS) {
-            try (Jedis jedis = connections.sentinel(pods.ip(sentinel), credentials)) {
+            try (Jedis jedis = awaitSentinel(sentinel)) {
                 jedis.sentinelMonitor("shop", pods.ip("shop-0"), 6379, 2);
                 jedis.sentinelSet(
                         "shop",
@@ -94,6 +94,13 @@ class SwitchoverIT {
                         .map(Watch::candidates)
                         .map(all -> all.size() == 2)
                         .orElse(false)));
+    }
+
+    private Jedis awaitSentinel(String pod) {
+        return await(pod + " answers")
+                .atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(JedisException.class)
+                .until(() -> connections.sentinel(pods.ip(pod), credentials), jedis -> "PONG".equals(jedis.ping()));
     }
 
     private void follow(String leader) {
