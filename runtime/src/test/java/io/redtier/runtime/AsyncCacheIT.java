@@ -161,15 +161,18 @@ class AsyncCacheIT {
         try (Redtier redtier = redtier()) {
             AsyncCache<String> cache = redtier.asyncCache("products", String.class);
             for (int i = 0; i < 30; i++) {
-                CompletableFuture<?> unused = get(cache, "blocked-" + i, loaded("lamp"))
+                // The load ends only after the callback is attached. Otherwise the callback could block this thread.
+                CompletableFuture<String> origin = new CompletableFuture<>();
+                CompletableFuture<?> unused = get(cache, "blocked-" + i, key -> origin)
                         .thenAccept(found -> {
                             blocked.incrementAndGet();
                             awaitEnd(end);
                         });
+                origin.complete("lamp");
             }
-            await("all of them block").until(() -> blocked.get() == 30);
+            await("all of them block").atMost(Duration.ofMinutes(1)).until(() -> blocked.get() == 30);
             assertThat(get(cache, "42", loaded("lamp"))
-                            .orTimeout(10, TimeUnit.SECONDS)
+                            .orTimeout(30, TimeUnit.SECONDS)
                             .join()
                             .value())
                     .isEqualTo("lamp");

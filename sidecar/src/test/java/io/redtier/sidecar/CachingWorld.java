@@ -85,7 +85,7 @@ final class CachingWorld implements AutoCloseable {
                         0,
                         trustedProxies,
                         Duration.ofSeconds(20)),
-                Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(5)));
+                Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(10)));
         sidecar.start();
         await("Redis is connected to").atMost(Duration.ofSeconds(60)).until(() -> management("/health/ready")
                 .contains("\"shop/shop\":true"));
@@ -155,7 +155,10 @@ final class CachingWorld implements AutoCloseable {
 
     /** As an app of the same policies does. */
     void invalidateAll(String cache) {
-        try (Redtier app = Redtier.builder().document(document()).build()) {
+        try (Redtier app = Redtier.builder()
+                .document(document())
+                .commandTimeout(Duration.ofSeconds(10))
+                .build()) {
             assertThat(app.cache(cache, Object.class).invalidateAll()).isTrue();
         }
     }

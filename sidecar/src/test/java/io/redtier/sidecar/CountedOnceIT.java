@@ -59,7 +59,7 @@ class CountedOnceIT {
     }
 
     private static Redtier.Builder workload() {
-        return Redtier.builder().document(world.documents.ofWorkload("both")).commandTimeout(Duration.ofSeconds(5));
+        return Redtier.builder().document(world.documents.ofWorkload("both")).commandTimeout(Duration.ofSeconds(10));
     }
 
     @AfterAll

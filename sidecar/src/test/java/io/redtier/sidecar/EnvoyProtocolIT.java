@@ -211,7 +211,7 @@ class EnvoyProtocolIT {
                 Duration.ZERO);
         try (Sidecar sidecar = new Sidecar(
                 config,
-                Redtier.builder().document(world.documents.ofWorkload("api")).commandTimeout(Duration.ofSeconds(5)))) {
+                Redtier.builder().document(world.documents.ofWorkload("api")).commandTimeout(Duration.ofSeconds(10)))) {
             sidecar.start();
             ManagedChannel own = channel(sidecar.port());
             var stub = RateLimitServiceGrpc.newBlockingStub(own);

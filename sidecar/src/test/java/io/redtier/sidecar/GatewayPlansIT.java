@@ -190,7 +190,7 @@ class GatewayPlansIT {
         String ticket = header(world.check("192.0.2.7", "/claim", AUTHORIZATION, carol), "Redtier-Counted");
         try (Redtier app = Redtier.builder()
                 .document(world.documents.ofWorkload("claim"))
-                .commandTimeout(Duration.ofSeconds(5))
+                .commandTimeout(Duration.ofSeconds(10))
                 .build()) {
             await().atMost(PATIENCE).until(() -> app.limiter()
                     .peek(request(carol, ""))

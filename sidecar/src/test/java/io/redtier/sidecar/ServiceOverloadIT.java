@@ -121,11 +121,13 @@ class ServiceOverloadIT {
     @Test
     void overloadRejectsOnlyRequestsWithAnEnforcedLimitAndIsNoFailure() throws IOException {
         String client = world.newClient();
+        // The overload ends with the command timeout, so the slow first gRPC call and scrape come before it.
+        assertThat(call(client, "/unlimited").getOverallCode()).isEqualTo(Code.OK);
+        double allowed = allowedChecks();
         List<RawClient> waiting;
         try (Jedis redis = world.jedis()) {
             redis.clientPause(PATIENCE.toMillis(), ClientPauseMode.WRITE);
             try {
-                double allowed = allowedChecks();
                 waiting = open(8, world.newClient(), "/shadow");
                 // The check that does not fit is answered immediately, and the others wait for Redis.
                 await().atMost(PATIENCE).until(() -> allowedChecks() == allowed + 1);

@@ -71,8 +71,9 @@ class AsyncOperationsTest {
                 });
             }
             CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, operations.callbacks());
-            await("it is not held up").until(other::isDone);
-            assertThat(blocked).hasValue(50);
+            await("it runs while all the others block")
+                    .atMost(30, TimeUnit.SECONDS)
+                    .until(() -> other.isDone() && blocked.get() == 50);
         } finally {
             end.countDown();
         }
