@@ -51,8 +51,12 @@ class EnforcedMockTest {
         PolicyDocument first = world.published(NAMESPACE);
         world.condition(NAMESPACE, "catalog", "Enforced", "NotReported");
 
-        report("one", first, null);
-        report("two", first, null);
+        try (Jedis redis = world.redis().connect()) {
+            // One command: between two, the operator could find the policy enforced by a single instance.
+            redis.hset(
+                    KeySchema.reportsKey(first.workload()),
+                    Map.of("one", reportJson("one", first, null), "two", reportJson("two", first, null)));
+        }
         world.condition(NAMESPACE, "catalog", "Enforced", "Enforced");
         assertThat(status().getInstances().getSummary()).isEqualTo("2/2");
         assertThat(status().getCaches()).singleElement().satisfies(cache -> {
@@ -167,6 +171,12 @@ class EnforcedMockTest {
     }
 
     private void report(Workload workload, String instance, PolicyDocument document, String error) {
+        try (Jedis redis = world.redis().connect()) {
+            redis.hset(KeySchema.reportsKey(workload), instance, reportJson(instance, document, error));
+        }
+    }
+
+    private static String reportJson(String instance, PolicyDocument document, String error) {
         InstanceReport report = new InstanceReport(
                 instance,
                 document.generation(),
@@ -174,9 +184,7 @@ class EnforcedMockTest {
                 error,
                 Map.of("products", new CacheCounts(9, 1, 1, 0)),
                 Map.of());
-        try (Jedis redis = world.redis().connect()) {
-            redis.hset(KeySchema.reportsKey(workload), instance, report.write());
-        }
+        return report.write();
     }
 
     private PolicyStatus status() {

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -165,6 +166,7 @@ class PolicyIT {
 
     /** Waits until ConfigMap and primary hold the same document, newer than this generation. */
     private PolicyDocument awaitGenerationAfter(long generation) {
+        AtomicReference<PolicyDocument> seen = new AtomicReference<>();
         eventually("a generation after " + generation + " in ConfigMap and Redis", () -> {
             String published = client().configMaps()
                     .inNamespace(NAMESPACE)
@@ -172,10 +174,11 @@ class PolicyIT {
                     .get()
                     .getData()
                     .get("policies.json");
-            assertThat(read(published).generation()).isGreaterThan(generation);
+            seen.set(read(published));
+            assertThat(seen.get().generation()).isGreaterThan(generation);
             assertThat(stored()).isEqualTo(published);
         });
-        return read(stored());
+        return seen.get();
     }
 
     private void awaitCondition(String type, String reason) {

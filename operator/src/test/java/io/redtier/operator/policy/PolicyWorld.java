@@ -259,7 +259,10 @@ public final class PolicyWorld implements AutoCloseable {
 
     /** The document in the ConfigMap of Deployment catalog; null if there is none. */
     public PolicyDocument document(String namespace) {
-        ConfigMap map = configMap(namespace);
+        return read(configMap(namespace));
+    }
+
+    private static PolicyDocument read(ConfigMap map) {
         return map == null
                 ? null
                 : PolicyDocuments.read(map.getData().get("policies.json").getBytes(StandardCharsets.UTF_8));
@@ -275,22 +278,27 @@ public final class PolicyWorld implements AutoCloseable {
 
     /** Waits until the ConfigMap and Redis hold the same document. */
     public PolicyDocument published(String namespace) {
-        eventually(
-                "the same document in ConfigMap and Redis",
-                () -> assertThat(inRedis(namespace)).isNotNull().isEqualTo(document(namespace)));
-        return document(namespace);
+        AtomicReference<PolicyDocument> seen = new AtomicReference<>();
+        eventually("the same document in ConfigMap and Redis", () -> {
+            seen.set(inRedis(namespace));
+            assertThat(seen.get()).isNotNull().isEqualTo(document(namespace));
+        });
+        return seen.get();
     }
 
     /** Waits until the ConfigMap and Redis hold the same document, of this generation. */
     PolicyDocument published(String namespace, long generation) {
+        AtomicReference<ConfigMap> seen = new AtomicReference<>();
         eventually("generation " + generation + " in ConfigMap and Redis", () -> {
-            assertThat(document(namespace)).isNotNull();
-            assertThat(document(namespace).generation()).isEqualTo(generation);
-            assertThat(inRedis(namespace)).isEqualTo(document(namespace));
+            seen.set(configMap(namespace));
+            PolicyDocument document = read(seen.get());
+            assertThat(document).isNotNull();
+            assertThat(document.generation()).isEqualTo(generation);
+            assertThat(inRedis(namespace)).isEqualTo(document);
         });
-        assertThat(configMap(namespace).getMetadata().getAnnotations())
+        assertThat(seen.get().getMetadata().getAnnotations())
                 .containsEntry("redtier.io/generation", Long.toString(generation));
-        return document(namespace);
+        return read(seen.get());
     }
 
     /** Waits for a condition of a CachePolicy and returns its message. */
@@ -301,18 +309,21 @@ public final class PolicyWorld implements AutoCloseable {
     /** Waits for a condition and returns its message. */
     public String condition(
             Class<? extends HasMetadata> kind, String namespace, String policy, String type, String reason) {
-        AtomicReference<Condition> seen = new AtomicReference<>();
+        AtomicReference<PolicyStatus> seen = new AtomicReference<>();
         eventually(policy + " is " + type + ": " + reason, () -> {
-            seen.set(find(kind, namespace, policy, type));
-            assertThat(seen.get()).isNotNull().extracting(Condition::getReason).isEqualTo(reason);
+            seen.set(status(kind, namespace, policy));
+            assertThat(find(seen.get(), type))
+                    .isNotNull()
+                    .extracting(Condition::getReason)
+                    .isEqualTo(reason);
         });
         // Where it has been shortened, the whole one.
-        return Stream.ofNullable(status(kind, namespace, policy).getDetails())
+        return Stream.ofNullable(seen.get().getDetails())
                 .flatMap(List::stream)
                 .filter(detail -> detail.getType().equals(type))
                 .map(ConditionDetail::getMessage)
                 .findFirst()
-                .orElse(seen.get().getMessage());
+                .orElse(find(seen.get(), type).getMessage());
     }
 
     private PolicyStatus status(Class<? extends HasMetadata> kind, String namespace, String policy) {
@@ -321,8 +332,7 @@ public final class PolicyWorld implements AutoCloseable {
         return (PolicyStatus) ((CustomResource<?, ?>) object).getStatus();
     }
 
-    private Condition find(Class<? extends HasMetadata> kind, String namespace, String policy, String type) {
-        PolicyStatus status = status(kind, namespace, policy);
+    private static Condition find(PolicyStatus status, String type) {
         return status == null
                 ? null
                 : Conditions.find(status.getConditions(), type).orElse(null);

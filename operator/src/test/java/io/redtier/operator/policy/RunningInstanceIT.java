@@ -68,6 +68,7 @@ class RunningInstanceIT {
             try (Redtier redtier = Redtier.builder()
                     .document(first)
                     .bindingDirectory(directory.resolve("binding"))
+                    .commandTimeout(Duration.ofSeconds(10))
                     .build()) {
                 await("the limit rejects")
                         .atMost(Duration.ofSeconds(30))
@@ -99,7 +100,8 @@ class RunningInstanceIT {
     }
 
     private static RedisDocumentSync mirror() {
-        Settings settings = Settings.with(Map.of());
+        Settings settings =
+                Settings.with(Map.of("redtier.redis.connect-timeout", "20s", "redtier.redis.read-timeout", "20s"));
         Clock clock = Clock.systemUTC();
         return new RedisDocumentSync(
                 KeySchema.policyKey(CATALOG),

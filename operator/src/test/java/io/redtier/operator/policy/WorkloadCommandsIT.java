@@ -56,7 +56,9 @@ class WorkloadCommandsIT {
                 Jedis jedis = redis.connect()) {
             AclUser user = AclUser.withPassword(
                     WorkloadUser.name(CATALOG), "app", WorkloadUser.rules(CATALOG, new TreeSet<>(Set.of("catalog:"))));
-            new RedisDocuments(Settings.with(Map.of()).operator())
+            new RedisDocuments(Settings.with(
+                                    Map.of("redtier.redis.connect-timeout", "20s", "redtier.redis.read-timeout", "20s"))
+                            .operator())
                     .define(new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD), redis.host(), user);
             jedis.aclSetUser("before", BEFORE.toArray(String[]::new));
 

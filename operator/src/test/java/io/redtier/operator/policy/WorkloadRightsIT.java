@@ -30,8 +30,9 @@ class WorkloadRightsIT {
     private static final String PASSWORD = "secret";
     private static final Workload CATALOG = new Workload("shop", "Deployment", "catalog");
 
-    private final RedisDocuments redis =
-            new RedisDocuments(Settings.with(Map.of()).operator());
+    private final RedisDocuments redis = new RedisDocuments(
+            Settings.with(Map.of("redtier.redis.connect-timeout", "20s", "redtier.redis.read-timeout", "20s"))
+                    .operator());
 
     @TempDir
     Path directory;

@@ -50,9 +50,15 @@ class WebhookIT {
         CountDownLatch end = new CountDownLatch(1);
         ((VertxInternal) vertx).getEventLoopGroup().forEach(loop -> loop.execute(() -> awaitQuietly(end)));
         try {
-            long begin = System.nanoTime();
-            assertThat(api.review("/inject", "true", HELLO)).contains("\"patch\"");
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(1));
+            // A stall of the machine delays one review; a dependency on the event loops would delay all of them.
+            await("a review is answered promptly")
+                    .atMost(PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> {
+                        long begin = System.nanoTime();
+                        assertThat(api.review("/inject", "true", HELLO)).contains("\"patch\"");
+                        return Duration.ofNanos(System.nanoTime() - begin).compareTo(Duration.ofSeconds(1)) < 0;
+                    });
         } finally {
             end.countDown();
         }

@@ -16,9 +16,11 @@ import io.redtier.runtime.document.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +114,7 @@ class CachePurgeMockTest {
                         Map.of(),
                         Map.of()))
                 .bindingDirectory(binding)
+                .commandTimeout(Duration.ofSeconds(10))
                 .build();
     }
 
@@ -129,11 +132,16 @@ class CachePurgeMockTest {
     }
 
     private EmptiedStatus emptied(String request) {
-        world.eventually("the status confirms " + request, () -> assertThat(status().getEmptied())
-                .isNotNull()
-                .extracting(EmptiedStatus::getRequest)
-                .isEqualTo(request));
-        return status().getEmptied();
+        AtomicReference<PolicyStatus> seen = new AtomicReference<>();
+        world.eventually("the status confirms " + request, () -> {
+            seen.set(status());
+            assertThat(seen.get()).isNotNull();
+            assertThat(seen.get().getEmptied())
+                    .isNotNull()
+                    .extracting(EmptiedStatus::getRequest)
+                    .isEqualTo(request);
+        });
+        return seen.get().getEmptied();
     }
 
     private PolicyStatus status() {

@@ -129,8 +129,12 @@ class WorkloadUsersMockTest {
                             secrets("users-prefix").user().rules())
                     .contains("~prefix2:*")
                     .doesNotContain("~prefix:*"));
-            assertThat(world.published("users-prefix").caches().get("products").keyPrefix())
-                    .isEqualTo("prefix2:");
+            // The user's Secret is written before the document.
+            world.eventually("the document has the new prefix", () -> assertThat(world.published("users-prefix")
+                            .caches()
+                            .get("products")
+                            .keyPrefix())
+                    .isEqualTo("prefix2:"));
             world.eventually("by the same connection", () -> assertThat(jedis.set("prefix2:1", "x"))
                     .isEqualTo("OK"));
         }
