@@ -101,23 +101,12 @@ elif [ -s "$served" ]; then
   deadline=${4:-$((uptime + ${REDTIER_RETRY_CENTISECONDS:-525}))}
 else
   deadline=${4:-$((uptime + ${REDTIER_RETRY_CENTISECONDS:-1150}))}
-  close_connection own "$POD_IP" "$port" # it may belong to an earlier container
 fi
 
-# keep_open KIND HOST PORT: keeps a connection for the next probe, unless this one had to fall back to the default user.
-keep_open() {
-  if [ -n "$infrequent" ] && [ "$users" != /nonexistent ]; then open_connection "$@"; fi
-}
-
-stays_ready() {
+serves() {
   end_silence
   echo "$now" >"$served" || true
   exit 0
-}
-
-serves() {
-  keep_open own "$POD_IP" "$port"
-  stays_ready
 }
 
 # Replaces this process with another check, unless the deadline has passed.
@@ -137,7 +126,7 @@ is_following() {
 unready() {
   if is_sign_of_life "$1"; then end_silence; fi
   case $1 in
-    *"max number of clients"* | *WRONGPASS*) [ ! -e "$served" ] || stays_ready ;;
+    *"max number of clients"* | *WRONGPASS*) [ ! -e "$served" ] || serves ;;
     "") ;; # silence says nothing of what it was
     *) [ ! -e "$served" ] || rm -f "$served" ;;
   esac
@@ -150,10 +139,6 @@ unready() {
 }
 
 if [ "$2" = sentinel ]; then
-  if ask_connection own "$POD_IP" "$port" "SENTINEL GET-MASTER-ADDR-BY-NAME $CLUSTER_NAME"; then
-    case ${answer%%"
-"*} in "" | *[!0-9a-f.:]*) ;; *) serves ;; esac
-  fi
   [ -z "$(named_by "$POD_IP")" ] || serves
   answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
   case $answer in
@@ -168,18 +153,16 @@ if [ "$2" = sentinel ]; then
   unready "$answer" "names no primary: $(echo "$answer" | head -n 1)"
 fi
 
-questions='PING
-INFO replication
-CLUSTER INFO
-CLUSTER NODES'
-
 ask_state() {
   reply probe "$POD_IP" "$port" <<QUESTIONS 2>&1
-$questions
+PING
+INFO replication
+CLUSTER INFO
+CLUSTER NODES
 QUESTIONS
 }
 
-if ask_connection own "$POD_IP" "$port" "$questions"; then state=$answer; else state=$(ask_state); fi
+state=$(ask_state)
 case $state in
   *WRONGPASS*)
     users=/nonexistent # see reply
@@ -235,11 +218,12 @@ field master_host "$state"
 host=$value
 field master_port "$state"
 primary_port=$value
-ask_connection primary "$host" "$primary_port" "INFO replication" || answer=$(cli "$host" "$primary_port" INFO replication)
+ask_connection "$host" "$primary_port" "INFO replication" || answer=$(cli "$host" "$primary_port" INFO replication)
 field master_repl_offset "$answer"
 behind=$((${value:-0} - ${read:-0}))
 if [ "$behind" -gt "${REDTIER_LAG_LIMIT:-$lag_limit}" ]; then
   unready "$state" "$behind bytes behind its primary"
 fi
-if [ -n "$value" ]; then keep_open primary "$host" "$primary_port"; fi
+# A probe that had to fall back to the default user keeps no connection.
+if [ -n "$value" ] && [ -n "$infrequent" ] && [ "$users" != /nonexistent ]; then open_connection "$host" "$primary_port"; fi
 serves

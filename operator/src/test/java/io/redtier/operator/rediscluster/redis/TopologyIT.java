@@ -96,7 +96,7 @@ class TopologyIT {
                 .as(pod)
                 .isEqualTo(pod.equals(lastPrimary) ? 0 : 1));
 
-        // The second infrequent probe uses the connections that the first has opened.
+        // The second infrequent probe of a replica uses the connection to the primary that the first has opened.
         for (int round = 0; round < 2; round++) {
             assertThat(DATA).allMatch(pod -> pods.infrequentProbe(pod, "ready", "redis", Map.of()) == 0);
             assertThat(SENTINELS).allMatch(pod -> pods.infrequentProbe(pod, "ready", "sentinel", Map.of()) == 0);
