@@ -10,6 +10,7 @@ import io.redtier.sidecar.cache.CacheRules;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsMemory;
+import io.redtier.sidecar.proxy.ConnectionReuse;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.sidecar.proxy.LoadShedding;
@@ -41,6 +42,7 @@ public final class Sidecar implements AutoCloseable {
     private final InFlightRequests inFlightRequests = new InFlightRequests(meters);
     private final CorsMemory corsMemory = new CorsMemory();
     private final UntrustedProxies untrustedProxies = new UntrustedProxies(System::nanoTime);
+    private final ConnectionReuse connectionReuse = new ConnectionReuse();
     private final LoadShedding shedding;
     private final Redtier redtier;
     private final ResponseCache caching;
@@ -93,11 +95,12 @@ public final class Sidecar implements AutoCloseable {
                             inFlightRequests,
                             shedding,
                             corsMemory,
-                            untrustedProxies);
+                            untrustedProxies,
+                            connectionReuse);
                     proxyVerticles.add(proxyVerticle);
                     return proxyVerticle;
                 },
-                new DeploymentOptions().setInstances(config.listenPort() == 0 ? 1 : EventLoops.proxyCount())));
+                new DeploymentOptions().setInstances(EventLoops.proxyCount())));
         management = EventLoops.await(vertx.createHttpServer()
                 .requestHandler(new Management(
                         redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))

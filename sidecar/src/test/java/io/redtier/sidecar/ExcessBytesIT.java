@@ -100,13 +100,16 @@ class ExcessBytesIT {
 
     @Test
     void connectionsAreNotReusedAfterExcessBytes() throws Exception {
-        assertThat(RawClient.ask(sidecar.port(), "GET", "/a")).endsWith("\r\n\r\n/a");
-        assertThat(RawClient.ask(sidecar.port(), "GET", "/b")).endsWith("\r\n\r\n/b");
-        assertThat(app.connections()).as("it may keep them before").isEqualTo(1);
+        // Each client connection goes to the next event loop, and each event loop has its own pool.
+        int pools = EventLoops.proxyCount();
+        for (int i = 0; i < 2 * pools; i++) {
+            assertThat(RawClient.ask(sidecar.port(), "GET", "/a")).endsWith("\r\n\r\n/a");
+        }
+        assertThat(app.connections()).as("it may keep them before").isEqualTo(pools);
         app.answer("/wrong", request -> request.write(ANSWER + "é"));
         ask(Kind.COUNTED);
         othersGetTheirOwn();
-        assertThat(app.connections()).isEqualTo(1 + 5);
+        assertThat(app.connections()).as("no event loop reuses a connection").isEqualTo(pools + 5);
     }
 
     private String ask(Kind kind) throws IOException {

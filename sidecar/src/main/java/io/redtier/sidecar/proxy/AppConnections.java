@@ -10,12 +10,9 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Pools connections to the app. For one event loop. */
 final class AppConnections {
-    private static final Logger LOG = LoggerFactory.getLogger(AppConnections.class);
     private static final int MAX_CONNECTIONS = 2048;
     /** Many servers allow 100 streams on each, and those of gRPC may last for days. */
     private static final int MAX_HTTP2_CONNECTIONS = 16;
@@ -26,17 +23,16 @@ final class AppConnections {
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
 
     private static final Duration CLEANER_PERIOD = Duration.ofMillis(500);
-    /** So long an app that sends more than it has announced gets each request on a new connection. */
-    private static final Duration DISTRUST = Duration.ofMinutes(10);
 
     private final Vertx vertx;
     private final SidecarConfig config;
     private final Handler<HttpConnection> onOpen;
     private final HttpClient pooled;
     private final HttpClient unpooled;
-    private long trustedFrom = System.nanoTime();
+    private final ConnectionReuse reuse;
 
-    AppConnections(Vertx vertx, SidecarConfig config, Handler<HttpConnection> onOpen) {
+    AppConnections(Vertx vertx, SidecarConfig config, ConnectionReuse reuse, Handler<HttpConnection> onOpen) {
+        this.reuse = reuse;
         this.onOpen = onOpen;
         this.vertx = vertx;
         this.config = config;
@@ -65,25 +61,7 @@ final class AppConnections {
 
     /** Whether connections may be reused. */
     boolean areTrusted() {
-        return System.nanoTime() - trustedFrom >= 0;
-    }
-
-    /**
-     * Bytes after a response may come so late that the next request has been sent on their connection, and would be taken for
-     * its response. Nothing tells them apart, so for a while connections are not reused.
-     *
-     * @param target of the request whose response was followed by more
-     */
-    private void distrust(String target) {
-        if (areTrusted()) {
-            LOG.warn(
-                    "the app sent more data than its response headers declared for {}, so each request gets"
-                            + " a dedicated connection for {} minutes; make Content-Length count bytes, not"
-                            + " characters, and send no body with 204 or 304 or in response to HEAD",
-                    target == null ? "no request" : target.split("\\?", 2)[0],
-                    DISTRUST.toMinutes());
-        }
-        trustedFrom = System.nanoTime() + DISTRUST.toNanos();
+        return reuse.isAllowed();
     }
 
     private HttpClient client(HttpClientOptions options) {
@@ -94,7 +72,7 @@ final class AppConnections {
                         .setHttp2MaxSize(MAX_HTTP2_CONNECTIONS)
                         .setCleanerPeriod((int) CLEANER_PERIOD.toMillis()))
                 .withConnectHandler(connection -> {
-                    AppCodec.install(connection, 2 * ProxyVerticle.MAX_HEAD, this::distrust);
+                    AppCodec.install(connection, 2 * ProxyVerticle.MAX_HEAD, reuse::suspend);
                     onOpen.handle(connection);
                 })
                 .build();

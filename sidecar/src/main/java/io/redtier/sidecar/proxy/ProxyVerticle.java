@@ -35,6 +35,9 @@ public final class ProxyVerticle extends AbstractVerticle {
     /** For connections between requests. Some load balancers keep theirs for 10 minutes, and would use one that is closed. */
     private static final Duration IDLE = Duration.ofMinutes(11);
 
+    /** Vert.x gives all servers that listen on the same negative number one free port. With 0, each would get its own. */
+    private static final int SHARED_FREE_PORT = -1;
+
     private final SidecarConfig config;
     private final RateLimiter limiter;
     private final ResponseCache caching;
@@ -43,6 +46,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private final LoadShedding shedding;
     private final CorsMemory corsMemory;
     private final UntrustedProxies untrustedProxies;
+    private final ConnectionReuse reuse;
     private HttpServer server;
 
     public ProxyVerticle(
@@ -53,7 +57,8 @@ public final class ProxyVerticle extends AbstractVerticle {
             InFlightRequests inFlightRequests,
             LoadShedding shedding,
             CorsMemory corsMemory,
-            UntrustedProxies untrustedProxies) {
+            UntrustedProxies untrustedProxies,
+            ConnectionReuse reuse) {
         this.config = config;
         this.limiter = limiter.withPermits();
         this.caching = caching;
@@ -62,6 +67,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         this.shedding = shedding;
         this.corsMemory = corsMemory;
         this.untrustedProxies = untrustedProxies;
+        this.reuse = reuse;
     }
 
     @Override
@@ -83,14 +89,14 @@ public final class ProxyVerticle extends AbstractVerticle {
                         server,
                         shedding::accept,
                         shedding.admitting(inFlightRequests.counting(chain(admitted), admitted)))
-                .listen(config.listenPort(), config.listenHost())
+                .listen(config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
                 .<Void>mapEmpty()
                 .onComplete(started);
     }
 
     /** The chain of a request: rate limits, then the response cache, then the app. The first two may answer it themselves. */
     private Handler<HttpServerRequest> chain(AdmittedRequests admitted) {
-        AppConnections connections = new AppConnections(vertx, config, shedding::watchBuffer);
+        AppConnections connections = new AppConnections(vertx, config, reuse, shedding::watchBuffer);
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 

@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class OriginClientIT {
     private final Origin app = new Origin();
+    /** Keeps its connection, so all requests reach the same event loop and use the same pool. */
+    private final HttpClient client = HttpClient.newHttpClient();
+
     private Sidecar sidecar;
 
     @BeforeEach
@@ -108,7 +111,7 @@ class OriginClientIT {
         for (String method : List.of("GET", "POST", "POST")) {
             assertThat(send(method, Version.HTTP_1_1).statusCode()).isEqualTo(200);
         }
-        assertThat(used).as("an app may serve one at a time only").hasSize(1);
+        assertThat(used).as("connections to the app").hasSize(1);
     }
 
     @ParameterizedTest
@@ -146,7 +149,8 @@ class OriginClientIT {
         URI uri = URI.create("http://127.0.0.1:" + sidecar.port() + "/x");
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .method(method, BodyPublishers.noBody())
+                .version(version)
                 .build();
-        return HttpClient.newBuilder().version(version).build().send(request, BodyHandlers.ofString());
+        return client.send(request, BodyHandlers.ofString());
     }
 }
