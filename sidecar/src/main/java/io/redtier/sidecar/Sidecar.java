@@ -81,6 +81,11 @@ public final class Sidecar implements AutoCloseable {
 
     /** Listens. Waits for neither the app, Redis nor a policy document. */
     public void start() {
+        start(EventLoops.proxyCount());
+    }
+
+    /** Listens with the given number of event loops, which take turns accepting connections. */
+    void start(int eventLoops) {
         if (!vertx.isNativeTransportEnabled()) {
             LOG.info("using the Java NIO transport because Netty's native transport cannot be loaded");
         }
@@ -100,7 +105,7 @@ public final class Sidecar implements AutoCloseable {
                     proxyVerticles.add(proxyVerticle);
                     return proxyVerticle;
                 },
-                new DeploymentOptions().setInstances(EventLoops.proxyCount())));
+                new DeploymentOptions().setInstances(eventLoops)));
         management = EventLoops.await(vertx.createHttpServer()
                 .requestHandler(new Management(
                         redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))

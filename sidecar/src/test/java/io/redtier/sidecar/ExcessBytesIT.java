@@ -25,6 +25,9 @@ class ExcessBytesIT {
             "POST /wrong HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 4\r\n\r\nbody";
     private static final String ANSWER = "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nmine";
 
+    /** Each event loop has its own pool. With one, the next request is offered the connection with the excess bytes. */
+    private static final int ONE_POOL = 1;
+
     private RawApp app;
     private Sidecar sidecar;
 
@@ -53,7 +56,7 @@ class ExcessBytesIT {
     }
 
     @BeforeEach
-    void start() throws IOException {
+    void create() throws IOException {
         app = new RawApp();
         sidecar = new Sidecar(new SidecarConfig(
                 "127.0.0.1",
@@ -64,7 +67,6 @@ class ExcessBytesIT {
                 0,
                 List.of(),
                 Duration.ofMillis(1)));
-        sidecar.start();
     }
 
     @AfterEach
@@ -76,6 +78,7 @@ class ExcessBytesIT {
     @ParameterizedTest
     @EnumSource
     void excessBytesWithTheResponseReachNobody(Kind kind) throws Exception {
+        sidecar.start(ONE_POOL);
         app.answer("/wrong", request -> request.write(kind.answer + EXCESS));
         assertThat(ask(kind)).startsWith("HTTP/1.1 " + kind.status).doesNotContain("Theirs");
         othersGetTheirOwn();
@@ -84,6 +87,7 @@ class ExcessBytesIT {
     @ParameterizedTest
     @EnumSource
     void excessBytesAfterTheResponseReachNobody(Kind kind) throws Exception {
+        sidecar.start(ONE_POOL);
         CountDownLatch written = new CountDownLatch(1);
         app.answer("/wrong", request -> {
             request.write(kind.answer);
@@ -100,8 +104,8 @@ class ExcessBytesIT {
 
     @Test
     void connectionsAreNotReusedAfterExcessBytes() throws Exception {
-        // Each client connection goes to the next event loop, and each event loop has its own pool.
-        int pools = EventLoops.proxyCount();
+        int pools = 2;
+        sidecar.start(pools);
         for (int i = 0; i < 2 * pools; i++) {
             assertThat(RawClient.ask(sidecar.port(), "GET", "/a")).endsWith("\r\n\r\n/a");
         }

@@ -170,20 +170,28 @@ class ResponseCachingIT {
             }
             request.response().end(who);
         });
-        CompletableFuture<HttpResponse<String>> one = account("one");
+        CompletableFuture<HttpResponse<String>> one = account(world.client, "one");
         await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> first.get() != null);
-        CompletableFuture<HttpResponse<String>> other = account("other");
+        // Requests are collapsed per event loop, and each new connection goes to the next event loop.
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        List<CompletableFuture<HttpResponse<String>>> others = new ArrayList<>();
+        for (int i = 0; i < EventLoops.proxyCount(); i++) {
+            others.add(account(client, "other"));
+        }
         origin.after(300, () -> first.get().response().end("one"));
 
         assertThat(one.get(60, TimeUnit.SECONDS).body()).isEqualTo("one");
-        assertThat(other.get(60, TimeUnit.SECONDS).body()).isEqualTo("other");
+        for (CompletableFuture<HttpResponse<String>> other : others) {
+            assertThat(other.get(60, TimeUnit.SECONDS).body()).isEqualTo("other");
+        }
     }
 
-    private CompletableFuture<HttpResponse<String>> account(String user) {
+    private CompletableFuture<HttpResponse<String>> account(HttpClient client, String user) {
         HttpRequest request = HttpRequest.newBuilder(world.uri("/c/account"))
                 .header("X-User", user)
                 .build();
-        return world.client.sendAsync(request, BodyHandlers.ofString());
+        return client.sendAsync(request, BodyHandlers.ofString());
     }
 
     @Test

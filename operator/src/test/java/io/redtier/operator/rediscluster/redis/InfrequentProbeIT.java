@@ -30,7 +30,7 @@ class InfrequentProbeIT {
     private static final Map<String, String> ONE_CHECK = Map.of("REDTIER_RETRY_CENTISECONDS", "0");
     private static final Map<String, String> MANY_CHECKS = Map.of("REDTIER_RETRY_CENTISECONDS", "6000");
     private static final Map<String, String> NO_LAG_ALLOWED =
-            Map.of("REDTIER_RETRY_CENTISECONDS", "0", "REDTIER_LAG_LIMIT", "-1000000");
+            Map.of("REDTIER_RETRY_CENTISECONDS", "0", "REDTIER_LAG_LIMIT", "-1");
 
     @TempDir
     Path directory;
@@ -62,6 +62,8 @@ class InfrequentProbeIT {
             replica.replicaof(pods.ip(NODE), 6379);
         }
         awaitProbeWithoutNewConnectionToThePrimary();
+        redis.set("raises", "the offset above 0");
+        assertThat(redis.waitReplicas(1, 15_000)).isOne();
         assertThat(probe(REPLICA, NO_LAG_ALLOWED))
                 .as("the lag is checked over the open connection")
                 .isNotZero();
