@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** Reads the CPU time that processes and their threads have used so far, in microseconds. Needs Linux. */
 final class CpuTimes {
     static final String EVENT_LOOPS = "vert.x-eventloo";
+    static final String WORKERS = "redtier-limits";
     static final String COMPILERS = " CompilerThre";
 
     private static final long MICROS_PER_TICK = 10_000;

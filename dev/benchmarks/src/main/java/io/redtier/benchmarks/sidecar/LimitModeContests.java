@@ -55,39 +55,50 @@ final class LimitModeContests {
     }
 
     /**
-     * Runs all comparisons. One sidecar has both limits, and the path selects the limit.
+     * Runs all comparisons.
      *
      * @param nginx null leaves out the responses from the near cache
-     * @param warmUp for how long at most the sidecars get requests before the first comparison
+     * @param warmUp for how long at most new sidecars get requests before their first comparison
      */
     void run(Servers servers, Server app, Server nginx, Duration warmUp) throws IOException {
-        Map<String, LimitEntry> limits =
-                Map.of(EXACT, limit(EXACT), RESERVED, limit(RESERVED).withReservation(new LimitEntry.Reservation(5)));
-        try (Proxy bare = new Proxy("sidecar without policies", servers.sidecar("modes-bare", app, null), app);
-                Proxy sidecar = new Proxy(
-                        "sidecar", servers.sidecar("modes", app, SidecarPolicies.document(redis, limits)), app);
-                Proxy other = nginx == null ? null : new Proxy("nginx", nginx, app)) {
+        try (Proxy bare = new Proxy("sidecar without policies", servers.sidecar("modes-bare", app, null), app)) {
+            compareModes(servers, app, new Comparison("bare", FORWARDED, bare, OF_BARE), warmUp);
+        }
+        if (nginx != null) {
+            try (Proxy other = new Proxy("nginx", nginx, app)) {
+                compareModes(servers, app, new Comparison("near-nginx", NEAR, other, OF_NGINX), warmUp);
+            }
+        }
+    }
+
+    /** The requests to one path, and the proxy that both modes are compared with. */
+    private record Comparison(String name, String path, Proxy peer, double goal) {}
+
+    /** Each mode gets a new sidecar, so that its JIT compiler sees the same requests as that of the peer. */
+    private void compareModes(Servers servers, Server app, Comparison comparison, Duration warmUp) throws IOException {
+        LimitEntry reserving = limit(RESERVED).withReservation(new LimitEntry.Reservation(5));
+        try (Proxy exact = sidecar(servers, app, comparison, EXACT, limit(EXACT));
+                Proxy reserved = sidecar(servers, app, comparison, RESERVED, reserving)) {
             Map<String, IntSupplier> populations = new TreeMap<>(Map.of("one", () -> 0, "skewed", this::skewed));
+            List<Proxy> proxies = List.of(comparison.peer(), exact, reserved);
             List<Operation> all = new ArrayList<>();
             for (IntSupplier subject : populations.values()) {
-                all.add(bare.requests(FORWARDED + EXACT, subject));
-                for (String path : List.of(FORWARDED + EXACT, FORWARDED + RESERVED, NEAR + EXACT, NEAR + RESERVED)) {
-                    all.add(sidecar.requests(path, subject));
-                }
+                proxies.forEach(proxy -> all.add(proxy.requests(comparison.path(), subject)));
             }
-            List<Proxy> sidecars = List.of(bare, sidecar);
             long start = System.nanoTime();
-            warmUp(sidecars, all, warmUp);
+            warmUp(proxies, all, warmUp);
             report.say(
                     "warmed up for %.0f s, in which the sidecars' JIT compilers used %.0f s of CPU time",
-                    (System.nanoTime() - start) / 1e9, compilerMicros(sidecars) / 1e6);
-            populations.forEach((subjects, subject) -> {
-                compare(subjects + "-bare", FORWARDED, subject, sidecar, bare, OF_BARE);
-                if (other != null) {
-                    compare(subjects + "-near-nginx", NEAR, subject, sidecar, other, OF_NGINX);
-                }
-            });
+                    (System.nanoTime() - start) / 1e9, compilerMicros(proxies) / 1e6);
+            populations.forEach((subjects, subject) ->
+                    compare(subjects + "-" + comparison.name(), comparison, subject, exact, reserved));
         }
+    }
+
+    private Proxy sidecar(Servers servers, Server app, Comparison comparison, String mode, LimitEntry limit)
+            throws IOException {
+        String name = "modes-" + comparison.name() + "-" + mode;
+        return new Proxy(mode, servers.sidecar(name, app, SidecarPolicies.document(redis, Map.of(mode, limit))), app);
     }
 
     /** Sends each kind of request in turn, until the JIT compilers of the sidecars are nearly idle. */
@@ -107,16 +118,20 @@ final class LimitModeContests {
                 .sum();
     }
 
-    private void compare(String name, String path, IntSupplier subject, Proxy sidecar, Proxy peer, double goal) {
+    private void compare(String name, Comparison comparison, IntSupplier subject, Proxy exact, Proxy reserving) {
         Contest contest = new Contest("limits: " + name, THREADS);
-        Operation reserved = sidecar.requests(path + RESERVED, subject);
+        Proxy peer = comparison.peer();
+        Operation reserved = reserving.requests(comparison.path(), subject);
         Map<String, MeteredTurns> turns = new LinkedHashMap<>();
-        turns.put(peer.name, peer.turns(peer.requests(path + EXACT, subject), Duration.ZERO));
-        turns.put(EXACT, sidecar.turns(sidecar.requests(path + EXACT, subject), Duration.ZERO));
-        turns.put(RESERVED, sidecar.turns(reserved, LEAD_IN));
+        turns.put(peer.name, peer.turns(peer.requests(comparison.path(), subject), Duration.ZERO));
+        turns.put(EXACT, exact.turns(exact.requests(comparison.path(), subject), Duration.ZERO));
+        turns.put(RESERVED, reserving.turns(reserved, LEAD_IN));
         turns.forEach((contestant, metered) -> contest.with(contestant, metered.operation(), metered));
         // Sustained load of one kind takes branches that the mixed load did not take.
-        warmUp(List.of(sidecar), List.of(turns.get(EXACT).operation(), reserved), CONTEST_WARM_UP);
+        warmUp(
+                List.of(peer, exact, reserving),
+                turns.values().stream().map(MeteredTurns::operation).toList(),
+                CONTEST_WARM_UP);
         report.raw(contest.run(effort));
         report.say("%s", MeteredTurns.HEADING);
         turns.forEach((contestant, metered) -> report.say("%s", metered.describe(contestant)));
@@ -124,8 +139,8 @@ final class LimitModeContests {
         report.say(
                 "  script calls per 1000 requests with reservation: %.1f",
                 1000 * redis.scriptCallsPerOperation(reserved, THREADS, effort.slice()));
-        report.add("sidecar-exact-" + name, contest, EXACT, peer.name, goal);
-        report.add("sidecar-reserved-" + name, contest, RESERVED, peer.name, goal);
+        report.add("sidecar-exact-" + name, contest, EXACT, peer.name, comparison.goal());
+        report.add("sidecar-reserved-" + name, contest, RESERVED, peer.name, comparison.goal());
     }
 
     /** A proxy, and the connections to it. */
@@ -141,7 +156,7 @@ final class LimitModeContests {
         }
 
         Operation requests(String path, IntSupplier subject) {
-            return random -> connections.get(path + "-" + random % PATHS, "user-" + subject.getAsInt());
+            return random -> connections.get(path + random % PATHS, "user-" + subject.getAsInt());
         }
 
         MeteredTurns turns(Operation operation, Duration leadIn) {
@@ -166,6 +181,6 @@ final class LimitModeContests {
                 LimitEntry.Algorithm.TokenBucket,
                 Policies.NEVER_REACHED,
                 Duration.ofMinutes(1),
-                new LimitEntry.When(List.of("/*/" + name + "-*"), List.of()));
+                LimitEntry.When.ALWAYS);
     }
 }

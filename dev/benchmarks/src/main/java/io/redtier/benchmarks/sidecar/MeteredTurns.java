@@ -12,10 +12,11 @@ import java.util.function.Function;
 final class MeteredTurns implements Function<Duration, Outcome> {
     static final String HEADING = String.format(
             Locale.ROOT,
-            "  %-32s %7s %12s %10s %7s %7s %7s",
+            "  %-32s %7s %12s %8s %10s %7s %7s %7s",
             "CPU per request, us",
             "proxy",
             "(event loop,",
+            "workers,",
             "compiler)",
             "Redis",
             "app",
@@ -26,7 +27,7 @@ final class MeteredTurns implements Function<Duration, Outcome> {
     private final Duration leadIn;
     private final Pids pids;
     private final LongAdder requests = new LongAdder();
-    private final long[] micros = new long[5];
+    private final long[] micros = new long[6];
     private double clientMicros;
 
     record Pids(long proxy, long redis, long app) {}
@@ -67,6 +68,7 @@ final class MeteredTurns implements Function<Duration, Outcome> {
         return new long[] {
             CpuTimes.of(pids.proxy),
             CpuTimes.ofThreads(pids.proxy, CpuTimes.EVENT_LOOPS),
+            CpuTimes.ofThreads(pids.proxy, CpuTimes.WORKERS),
             CpuTimes.ofThreads(pids.proxy, CpuTimes.COMPILERS),
             CpuTimes.of(pids.redis),
             CpuTimes.of(pids.app)
@@ -78,13 +80,14 @@ final class MeteredTurns implements Function<Duration, Outcome> {
         double count = requests.doubleValue();
         return String.format(
                 Locale.ROOT,
-                "  %-32s %7.1f %12.1f %10.1f %7.1f %7.1f %7.1f",
+                "  %-32s %7.1f %12.1f %8.1f %10.1f %7.1f %7.1f %7.1f",
                 name,
                 micros[0] / count,
                 micros[1] / count,
                 micros[2] / count,
                 micros[3] / count,
                 micros[4] / count,
+                micros[5] / count,
                 clientMicros / count);
     }
 }
