@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 
@@ -35,7 +34,7 @@ final class LimitModeContests {
     /** While the other contestants have their turns, all subjects become quiet. They are busy again after a second. */
     private static final Duration LEAD_IN = Duration.ofSeconds(1);
 
-    private static final Duration CONTEST_WARM_UP = Duration.ofSeconds(6);
+    private static final Duration CONTEST_WARM_UP = Duration.ofSeconds(15);
     private static final Duration WARM_UP_PASS = Duration.ofSeconds(3);
     /** The share of a core below which the JIT compilers count as idle. */
     private static final double IDLE_CORES = 0.05;
@@ -79,7 +78,10 @@ final class LimitModeContests {
         LimitEntry reserving = limit(RESERVED).withReservation(new LimitEntry.Reservation(5));
         try (Proxy exact = sidecar(servers, app, comparison, EXACT, limit(EXACT));
                 Proxy reserved = sidecar(servers, app, comparison, RESERVED, reserving)) {
-            Map<String, IntSupplier> populations = new TreeMap<>(Map.of("one", () -> 0, "skewed", this::skewed));
+            // Many subjects come first, because their requests take every branch that those of one subject take.
+            Map<String, IntSupplier> populations = new LinkedHashMap<>();
+            populations.put("skewed", this::skewed);
+            populations.put("one", () -> 0);
             List<Proxy> proxies = List.of(comparison.peer(), exact, reserved);
             List<Operation> all = new ArrayList<>();
             for (IntSupplier subject : populations.values()) {
