@@ -316,6 +316,11 @@ public final class LocalPods implements AutoCloseable {
     public void close() {
         pods.keySet().forEach(this::kill);
         pods.keySet().forEach(this::closeProbeConnections);
+        // A background script outlives a Redis that has exited by itself. A container runtime would kill it.
+        String scripts = directory.resolve("config") + "/";
+        ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains(scripts))
+                .forEach(ProcessHandle::destroyForcibly);
     }
 
     /** A container runtime would kill them with the container. */
