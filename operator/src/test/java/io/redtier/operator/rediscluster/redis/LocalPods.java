@@ -316,7 +316,7 @@ public final class LocalPods implements AutoCloseable {
     public void close() {
         pods.keySet().forEach(this::kill);
         pods.keySet().forEach(this::closeProbeConnections);
-        // A background script outlives a Redis that has exited by itself. A container runtime would kill it.
+        // A background script outlives a Redis process that has exited. A container runtime would kill it.
         String scripts = directory.resolve("config") + "/";
         ProcessHandle.allProcesses()
                 .filter(process -> process.info().commandLine().orElse("").contains(scripts))
