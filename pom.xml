@@ -94,6 +94,7 @@
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <error-prone.version>2.42.0</error-prone.version>
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
     <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
     <flatten-plugin.version>1.8.0</flatten-plugin.version>

@@ -199,6 +199,30 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Shading rewrites the jar in every build, and a newer jar makes Maven recompile all modules that use it.
+             The shaded jar therefore gets the modification time of its input, which changes only with the classes. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>keep-modification-time</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <touch>
+                  <file file="${project.build.directory}/original-${project.build.finalName}.jar"/>
+                  <mergemapper to="${project.build.directory}/${project.build.finalName}.jar"/>
+                </touch>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
