@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.PodAdmission;
@@ -9,10 +10,13 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.KubernetesFaults;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
@@ -23,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,10 +54,16 @@ final class RolloutStep {
             Maintenance maintenance,
             Context<RedisCluster> context) {
         Rollout rollout = Rollout.of(cluster, context);
-        ClusterObservation planned = seen.nodes()
+        ClusterObservation rolling = seen.nodes()
                 .defer(maintenance.topology())
                 .with(rollout.rollingUpdate(), maintenance.window(), progressDeadline, clock.instant())
                 .withDeferred(maintenance.changes(cluster, context));
+        VolumeReplacement.Result volumes = VolumeReplacement.plan(
+                cluster,
+                rolling,
+                rollout.rollingUpdate(),
+                DataVolumes.deletedClaims(cluster, context.getSecondaryResources(PersistentVolumeClaim.class)));
+        ClusterObservation planned = volumes.observation();
         ReplacementCheck check = ReplacementCheck.of(cluster, context);
         Map<Step, String> withheld = new LinkedHashMap<>();
         if (!ClusterSpec.isPaused(cluster)) {
@@ -65,8 +76,10 @@ final class RolloutStep {
                 .filter(found -> !found.reason().equals(VolumeClasses.OTHER_CLASS))
                 .or(() -> rejection(cluster, check, withheld.values(), context))
                 .or(() -> specError);
-        ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods());
+        ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods())
+                .with(new KubernetesFaults(volumes.problem(), List.of()));
         return state.isHealthy()
+                        && volumes.problem().isEmpty()
                         && !Following.hasCopy(cluster)
                         && !state.rollingOut()
                         && !ClusterSpec.isPaused(cluster)

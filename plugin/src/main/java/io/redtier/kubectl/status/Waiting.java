@@ -129,9 +129,14 @@ public record Waiting(String on, String reason, String message, List<Approval> a
             return "";
         }
         return switch (condition.getReason()) {
-            case "Forming", "PodsMissing", "WaitingForNodes", "RedundancyLost", "ResizingVolumes", "ReplacingClaims" ->
-                PODS;
-            case "NoPrimary", "SlotsUnserved", "WaitingForFailover" -> REDIS;
+            case "Forming",
+                    "PodsMissing",
+                    "WaitingForNodes",
+                    "RedundancyLost",
+                    "ResizingVolumes",
+                    "ReplacingClaims",
+                    "ReplacingVolumes" -> PODS;
+            case "NoPrimary", "SlotsUnserved", "WaitingForFailover", "FailoverInProgress", "ScriptRunning" -> REDIS;
             case "StepFailed", "ApplyFailed", "ServiceMissing", "NoEndpoint", "NotObserved" -> OPERATOR;
             default -> PERSON;
         };

@@ -196,6 +196,11 @@ public record ClusterObservation(
                 approvalNeeded);
     }
 
+    /** Returns the same observation, whose rollout waits for an approval. */
+    ClusterObservation awaiting(Problem approval) {
+        return with(plan.steps(), later, Optional.of(approval));
+    }
+
     ClusterObservation with(SourceCopy newCopy) {
         return with(plan.steps(), later, approvalNeeded, Optional.of(newCopy));
     }
@@ -239,7 +244,7 @@ public record ClusterObservation(
     }
 
     /** A scale-in that is refused for want of memory may need new pods to have more of it. */
-    private boolean isCalm() {
+    boolean isCalm() {
         return plan.steps().isEmpty() && plan.problems().stream().allMatch(ClusterObservation::isStandstill);
     }
 

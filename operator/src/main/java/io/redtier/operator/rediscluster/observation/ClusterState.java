@@ -21,6 +21,7 @@ import java.util.Set;
  * @param readyPods names of the pods that are ready
  * @param failure what went wrong in carrying out the plan; empty when nothing did
  * @param barrier what keeps clients from a primary that takes writes; empty when nothing does
+ * @param faults the faults of its claims and Kubernetes nodes
  */
 public record ClusterState(
         Optional<BlockingError> error,
@@ -28,7 +29,19 @@ public record ClusterState(
         ClusterObservation observation,
         Set<String> readyPods,
         Optional<String> failure,
-        Optional<BlockingError> barrier) {
+        Optional<BlockingError> barrier,
+        KubernetesFaults faults) {
+
+    /** Creates the state of a RedisCluster whose claims and Kubernetes nodes have no fault. */
+    public ClusterState(
+            Optional<BlockingError> error,
+            Rollout rollout,
+            ClusterObservation observation,
+            Set<String> readyPods,
+            Optional<String> failure,
+            Optional<BlockingError> barrier) {
+        this(error, rollout, observation, readyPods, failure, barrier, KubernetesFaults.NONE);
+    }
 
     /** Before the plan is carried out. */
     public static ClusterState of(
@@ -38,12 +51,17 @@ public record ClusterState(
 
     /** The same after the plan was carried out. */
     public ClusterState with(Optional<String> failed, Optional<BlockingError> barrierNow) {
-        return new ClusterState(error, rollout, observation, readyPods, failed, barrierNow);
+        return new ClusterState(error, rollout, observation, readyPods, failed, barrierNow, faults);
+    }
+
+    public ClusterState with(KubernetesFaults found) {
+        return new ClusterState(error, rollout, observation, readyPods, failure, barrier, found);
     }
 
     /** Returns the same state with the steps of its plan postponed. */
     public ClusterState withoutSteps() {
-        return new ClusterState(error, rollout, observation.withhold(plan().steps()), readyPods, failure, barrier);
+        return new ClusterState(
+                error, rollout, observation.withhold(plan().steps()), readyPods, failure, barrier, faults);
     }
 
     public List<NodeView> nodes() {

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
@@ -34,9 +35,7 @@ final class DataAtRisk {
             return Optional.empty();
         }
         if (ClusterSpec.isPersistent(cluster)) {
-            return node.data().unsaved()
-                    ? Optional.of("its last attempt to write to its volume has failed")
-                    : Optional.empty();
+            return DataVolumes.whyNotLoadable(node);
         }
         // Who lets Redis drop any key when its memory is full relies on none.
         if (ClusterSpec.evictsAnyKey(cluster)) {

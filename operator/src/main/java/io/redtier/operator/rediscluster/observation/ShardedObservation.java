@@ -58,7 +58,7 @@ public final class ShardedObservation {
                         ? List.of()
                         : List.of(new ScaleTo(
                                 asked.pods(),
-                                "scaling waits until all pods run with the new template, so that a replica can"
+                                "scaling waits until all pods that need it are replaced, so that a replica can"
                                         + " replace each primary that is restarted")),
                 Optional.empty());
     }

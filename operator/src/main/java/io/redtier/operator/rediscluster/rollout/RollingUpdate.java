@@ -209,11 +209,18 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     /** One that is down, of whatever template, has to be back before another one may go. */
-    private boolean allServe() {
+    public boolean allServe() {
         return Stream.of(sentinels, data)
                 .allMatch(set -> set.observed()
                         && set.pods().size() == set.replicas()
                         && set.pods().stream().allMatch(pod -> pod.ready() && !pod.terminating()));
+    }
+
+    /** Returns whether all pods exist, and all but the named pod are ready. */
+    public boolean isOnlyPodDown(String name) {
+        return Stream.of(sentinels, data)
+                        .allMatch(set -> set.observed() && set.pods().size() == set.replicas())
+                && pods().allMatch(pod -> pod.name().equals(name) != (pod.ready() && !pod.terminating()));
     }
 
     private Optional<Step> replica(List<ReplicationGroup> groups, Set<String> alone) {

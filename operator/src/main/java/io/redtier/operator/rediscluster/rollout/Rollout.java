@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.rollout;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -9,6 +10,7 @@ import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.rollout.RejectedPods.Rejection;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
 import java.util.Collection;
@@ -24,8 +26,8 @@ import java.util.Set;
  * @param rollingUpdate the pods
  * @param onTrial whether all pods have not yet been ready with it
  * @param refusal the template that failed and is not rolled out; empty when the one that the spec asks for is in force
- * @param needsCopies whether primaries are to be replaced, now or when a template that has failed is corrected, and a
- *     person has not allowed that it happens without a copy of their data
+ * @param needsCopies whether primaries are to be replaced, now, when a template that has failed is corrected, or
+ *     because a claim is being deleted, and a person has not allowed that it happens without a copy of their data
  */
 public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Refusal> refusal, boolean needsCopies) {
 
@@ -35,25 +37,37 @@ public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Ref
                 Inputs.of(
                         cluster,
                         context.getSecondaryResources(StatefulSet.class),
-                        context.getSecondaryResources(Pod.class)));
+                        context.getSecondaryResources(Pod.class),
+                        context.getSecondaryResources(PersistentVolumeClaim.class)));
     }
 
     public static Rollout of(RedisCluster cluster, Collection<StatefulSet> statefulSets, Collection<Pod> pods) {
-        return Inputs.of(cluster, statefulSets, pods).compute();
+        return Inputs.of(cluster, statefulSets, pods, List.of()).compute();
     }
 
     private record Inputs(
-            String dataName, String sentinelName, String approved, String edit, List<StatefulSet> owned, List<Pod> pods)
+            String dataName,
+            String sentinelName,
+            String approved,
+            String edit,
+            List<StatefulSet> owned,
+            List<Pod> pods,
+            boolean replacesVolumes)
             implements LastResults.Computation<Rollout> {
 
-        static Inputs of(RedisCluster cluster, Collection<StatefulSet> statefulSets, Collection<Pod> pods) {
+        static Inputs of(
+                RedisCluster cluster,
+                Collection<StatefulSet> statefulSets,
+                Collection<Pod> pods,
+                Collection<PersistentVolumeClaim> claims) {
             return new Inputs(
                     ClusterNames.primary(cluster),
                     ClusterNames.sentinel(cluster),
                     ClusterSpec.approved(cluster),
                     Rollout.edit(cluster),
                     ClusterPods.owned(cluster, statefulSets),
-                    List.copyOf(pods));
+                    List.copyOf(pods),
+                    !DataVolumes.deletedClaims(cluster, claims).isEmpty());
         }
 
         @Override
@@ -65,7 +79,7 @@ public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Ref
                     owned.stream()
                             .flatMap(set -> TemplateRollback.refusal(set, approved).stream())
                             .findFirst(),
-                    needsCopies(data, owned, approved)
+                    (replacesVolumes || needsCopies(data, owned, approved))
                             && !new SoleCopies(Map.of(), edit, approved, "").isApproved(data.template()));
         }
     }

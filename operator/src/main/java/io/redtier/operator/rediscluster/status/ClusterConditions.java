@@ -11,6 +11,7 @@ import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -125,6 +126,10 @@ public final class ClusterConditions {
             return isTrue(
                     DEGRADED, found.limited().get(0).issue().orElseThrow().reason(), String.join("; ", limits(found)));
         }
+        Optional<StatusCondition> volumes = volumesDurable(cluster, found);
+        if (volumes.isPresent() && (found.isHealthy() || volumes.get().reason().equals(VolumeReplacement.LAST_COPY))) {
+            return isTrue(DEGRADED, volumes.get().reason(), volumes.get().message());
+        }
         if (found.observation().resizing()) {
             return ClusterSpec.isSharded(cluster)
                     ? isFalse(DEGRADED, "Resharding", "shards are being added or removed; every slot has its replicas")
@@ -166,6 +171,14 @@ public final class ClusterConditions {
                 .map(other -> isFalse(CONFIGURATION_APPLIED, other.reason(), other.message()))
                 .findFirst()
                 .orElse(condition);
+    }
+
+    /** Returns the condition about claims that are being deleted; empty if there are none. */
+    static Optional<StatusCondition> volumesDurable(RedisCluster cluster, ClusterState found) {
+        return found.faults()
+                .deletedClaims()
+                .map(problem ->
+                        isFalse(VolumeReplacement.CONDITION, problem.reason(), withApprovals(problem, cluster)));
     }
 
     private static StatusCondition topologyHealthy(ClusterState found) {

@@ -21,6 +21,7 @@ import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
+import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -126,6 +127,12 @@ public class ClusterEvents {
                         PodAdmission.REJECTED,
                         SoleCopies.REASON,
                         VolumeExpansion.REFUSED),
+                all);
+        condition(
+                before,
+                now,
+                VolumeReplacement.CONDITION,
+                List.of(VolumeReplacement.LAST_COPY, VolumeReplacement.REPLACING),
                 all);
         condition(before, now, DoubtfulValues.TYPE, List.of(DoubtfulValues.REASON), all);
         condition(

@@ -61,6 +61,7 @@ final class StatusBuilder {
         conditions.replaceAll(condition -> ClusterConditions.unlessLowered(condition, more));
         conditions.replaceAll(condition -> SourceConditions.adapt(condition, cluster, found, now));
         conditions.addAll(more);
+        ClusterConditions.volumesDurable(cluster, found).ifPresent(conditions::add);
         DoubtfulValues.condition(doubts).ifPresent(conditions::add);
         EndOfSupport.condition(
                         found.nodes().stream()
@@ -155,6 +156,9 @@ final class StatusBuilder {
         boolean forming = ClusterConditions.isForming(before);
         if (found.barrier().isPresent() && (found.isHealthy() || found.serves() && !forming)) {
             return Phase.Unavailable;
+        }
+        if (found.isHealthy() && found.faults().deletedClaims().isPresent()) {
+            return Phase.Degraded;
         }
         if (found.isHealthy()) {
             return found.rollingOut() ? Phase.Progressing : Phase.Ready;

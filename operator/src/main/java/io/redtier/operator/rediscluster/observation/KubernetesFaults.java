@@ -1,0 +1,20 @@
+package io.redtier.operator.rediscluster.observation;
+
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Faults that Kubernetes reports and the Redis nodes do not. Immutable.
+ *
+ * @param deletedClaims the PersistentVolumeClaims that are being deleted, with the remedy
+ * @param unreadyNodes one sentence for each Kubernetes node that is NotReady and has pods of the RedisCluster
+ */
+public record KubernetesFaults(Optional<Problem> deletedClaims, List<String> unreadyNodes) {
+
+    public static final KubernetesFaults NONE = new KubernetesFaults(Optional.empty(), List.of());
+
+    public KubernetesFaults {
+        unreadyNodes = List.copyOf(unreadyNodes);
+    }
+}
