@@ -102,6 +102,10 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list]
+  # Whether the volume of a pod lets it move to another Kubernetes node.
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get]
   # The labels of namespaces that may point policies at a RedisCluster.
   - apiGroups: [""]
     resources: [namespaces]

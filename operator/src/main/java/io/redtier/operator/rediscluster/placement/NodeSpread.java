@@ -4,6 +4,7 @@ import static io.redtier.operator.status.StatusCondition.isFalse;
 import static io.redtier.operator.status.StatusCondition.isTrue;
 
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterPods;
@@ -12,20 +13,26 @@ import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.status.StatusCondition;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Condition PodsSpread: whether copies of the same data, and sentinels, are on more than one Kubernetes node. After a
- * drain they may all be on one, where they stay: Kubernetes moves no pod that runs. Pure.
+ * Condition PodsSpread: whether any one Kubernetes node can fail without a loss of data or of automatic failover. Its
+ * messages never advise deleting a pod, because that pod may hold the last copy when the message is read. Pure.
  */
 public final class NodeSpread {
 
     public static final String TYPE = "PodsSpread";
     public static final String ONE_NODE = "OneNode";
+    public static final String MAJORITY = "MajorityOnOneNode";
+
+    private static final String SENTINELS = "all sentinels";
 
     /** Pods that stand in for each other. */
     record Group(String name, List<PodRef> pods) {
@@ -33,59 +40,125 @@ public final class NodeSpread {
         boolean isOnOneNode() {
             return pods.stream().map(PodRef::machine).distinct().count() == 1;
         }
-
-        /** Those that have to move: one copy is enough, and sentinels need a majority elsewhere. */
-        List<String> movable() {
-            return name.equals(SENTINELS)
-                    ? pods.stream().skip(1).map(PodRef::name).toList()
-                    : pods.stream()
-                            .filter(pod -> !pod.roleLabel().equals(Labels.PRIMARY))
-                            .map(PodRef::name)
-                            .limit(1)
-                            .toList();
-        }
     }
 
-    private static final String SENTINELS = "all sentinels";
+    /**
+     * The pods that vote in a failover.
+     *
+     * @param total how many there should be
+     * @param needed how many must remain
+     */
+    private record Voters(String name, List<PodRef> pods, int total, int needed) {
+
+        /** Returns how many of them one Kubernetes node may run. */
+        int limit() {
+            return total - needed;
+        }
+
+        List<String> risks() {
+            return pods.stream()
+                    .collect(Collectors.groupingBy(PodRef::machine, TreeMap::new, Collectors.counting()))
+                    .entrySet()
+                    .stream()
+                    .filter(node -> node.getValue() > limit())
+                    .map(node -> node.getValue() + " of " + total + " " + name + " on node " + node.getKey())
+                    .toList();
+        }
+    }
 
     private NodeSpread() {}
 
     /**
-     * {@return empty where nothing has a second pod, and as long as there is no primary, which is not the one to move}
+     * Returns the condition. It is absent without a second pod or a primary. While a pod is missing or not ready, the
+     * condition is present only if it is False.
      */
     public static Optional<StatusCondition> condition(RedisCluster cluster, ClusterPods pods) {
         List<Group> groups = groups(cluster, pods);
-        if (groups.isEmpty()
-                || pods.data().stream().noneMatch(pod -> pod.roleLabel().equals(Labels.PRIMARY))) {
+        if (groups.isEmpty() || pods.data().stream().noneMatch(NodeSpread::isPrimary)) {
             return Optional.empty();
         }
+        Voters voters = voters(cluster, pods);
         List<Group> together = groups.stream().filter(Group::isOnOneNode).toList();
-        if (together.isEmpty()) {
-            return Optional.of(isTrue(
-                    TYPE, "SeveralNodes", "no single Kubernetes node runs all copies of the data or all sentinels"));
+        if (!together.isEmpty()) {
+            return Optional.of(isFalse(
+                    TYPE,
+                    ONE_NODE,
+                    where(together) + ": if that Kubernetes node fails, all of them are lost. "
+                            + advice(cluster, voters)));
         }
+        if (!voters.risks().isEmpty()) {
+            return Optional.of(isFalse(
+                    TYPE,
+                    MAJORITY,
+                    String.join("; ", voters.risks()) + ": if that Kubernetes node fails, automatic failover does not"
+                            + " work, because it needs a " + (ClusterSpec.isSharded(cluster) ? "majority" : "quorum")
+                            + " of " + voters.needed() + " " + voters.name() + ". " + advice(cluster, voters)));
+        }
+        boolean complete = voters.pods().size() >= voters.total()
+                && Stream.concat(pods.data().stream(), pods.sentinels().stream())
+                        .allMatch(pod -> !pod.terminating() && pods.ready().contains(pod.name()));
+        return complete
+                ? Optional.of(isTrue(
+                        TYPE,
+                        "SeveralNodes",
+                        "any one Kubernetes node can fail: a copy of all data and a majority for the failover remain"))
+                : Optional.empty();
+    }
+
+    private static String where(List<Group> together) {
         Map<String, List<Group>> byNode = together.stream()
                 .collect(Collectors.groupingBy(
                         group -> group.pods().get(0).machine(), TreeMap::new, Collectors.toList()));
-        String where = byNode.entrySet().stream()
+        return byNode.entrySet().stream()
                 .map(entry -> entry.getValue().stream().map(Group::name).collect(Collectors.joining(" and "))
                         + " on node " + entry.getKey())
                 .collect(Collectors.joining("; "));
-        return Optional.of(isFalse(
-                TYPE,
-                ONE_NODE,
-                where + ": if that Kubernetes node fails, all of them are lost. " + advice(cluster, together)));
     }
 
-    private static String advice(RedisCluster cluster, List<Group> together) {
-        return cluster.getSpec().getScheduling().getNode().getSpread() == Spread.None
-                ? "Set spec.scheduling.node.spread: Preferred"
-                : "The pods are moved when another Kubernetes node is available; to move them"
-                        + " manually: kubectl delete pod -n "
-                        + cluster.getMetadata().getNamespace() + " "
-                        + together.stream()
-                                .flatMap(group -> group.movable().stream())
-                                .collect(Collectors.joining(" "));
+    private static String advice(RedisCluster cluster, Voters voters) {
+        if (cluster.getSpec().getScheduling().getNode().getSpread() == Spread.None) {
+            return "Set spec.scheduling.node.spread: Preferred";
+        }
+        if (voters.limit() < 1) {
+            return "Set spec.sentinel.quorum below spec.sentinel.replicas, with at least 3 sentinels";
+        }
+        return "Provide at least " + nodesNeeded(voters.total(), voters.limit())
+                + " Kubernetes nodes that can run the pods. The operator then spreads the pods"
+                + (ClusterSpec.isSharded(cluster) ? " and primaries" : "")
+                + (ClusterSpec.isPersistent(cluster) ? ", but cannot move a pod that has a local volume" : "");
+    }
+
+    /** Returns how many Kubernetes nodes {@code voters} need, if each may run {@code limit} of them. */
+    static int nodesNeeded(int voters, int limit) {
+        return (voters + limit - 1) / limit;
+    }
+
+    private static Voters voters(RedisCluster cluster, ClusterPods pods) {
+        if (ClusterSpec.isSharded(cluster)) {
+            List<PodRef> primaries = primaries(pods);
+            int total = Math.max(primaries.size(), ClusterSpec.shards(cluster).shards());
+            return new Voters("primaries", primaries, total, total / 2 + 1);
+        }
+        SentinelSpec sentinel = ClusterSpec.sentinel(cluster);
+        List<PodRef> sentinels = placed(pods.sentinels());
+        int total = Math.max(sentinels.size(), sentinel.getReplicas());
+        return new Voters("sentinels", sentinels, total, Math.max(sentinel.getQuorum(), total / 2 + 1));
+    }
+
+    /** Returns one primary for each shard. A replaced primary keeps its label while it is unreachable. */
+    private static List<PodRef> primaries(ClusterPods pods) {
+        return List.copyOf(placed(pods.data()).stream()
+                .filter(pod -> isPrimary(pod) && !pod.shardLabel().isEmpty())
+                .collect(Collectors.toMap(
+                        PodRef::shardLabel,
+                        pod -> pod,
+                        BinaryOperator.maxBy(Comparator.comparing(
+                                (PodRef pod) -> pods.ready().contains(pod.name())))))
+                .values());
+    }
+
+    static boolean isPrimary(PodRef pod) {
+        return pod.roleLabel().equals(Labels.PRIMARY);
     }
 
     /** Pods that are to be apart; only where there are several. */

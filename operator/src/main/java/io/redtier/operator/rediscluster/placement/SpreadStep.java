@@ -1,164 +1,264 @@
 package io.redtier.operator.rediscluster.placement;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.NodeSpread.Group;
+import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
+import io.redtier.operator.rediscluster.sharding.Shard;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
+import io.redtier.operator.rediscluster.sharding.SlotOwnership;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Moves copies of the same data, and sentinels, apart that a drain has left on one node or in one zone: Kubernetes moves no pod
- * that runs. One at a time, and never a primary, so that no failover is needed. Thread-safe.
+ * Restores the spread over Kubernetes nodes and zones, one step at a time: replaces a replica or sentinel that can run in
+ * a better place, or switches a shard over to a replica on a Kubernetes node with fewer primaries. Thread-safe.
  */
 public final class SpreadStep {
 
     private static final Duration LIST_EVERY = Duration.ofMinutes(1);
-    /** For the same pod. */
-    private static final Duration AGAIN = Duration.ofDays(1);
+    /** Before a step, because a Kubernetes node may just have been cordoned. */
+    private static final Duration LIST_BEFORE_STEP = Duration.ofSeconds(1);
+    /** For the same pod, which a lack of free resources may bring back to the same place. */
+    private static final Duration MOVE_AGAIN = Duration.ofDays(1);
+    /** For the same replica, and after a switchover that a user requested. */
+    private static final Duration PROMOTE_AGAIN = Duration.ofHours(1);
+    /** How long the pods and their roles must be unchanged before the primaries are spread. */
+    private static final Duration STEADY = Duration.ofMinutes(2);
 
     private final Clock clock;
-    /** When pods were moved last, by the RedisCluster's UID and their names. */
+    private final Inventory inventory;
+    /** When pods were last moved, by their names. */
     private final Slot<Map<String, Instant>> moves;
+    /** When replicas were last promoted, by the names of their pods. */
+    private final Slot<Map<String, Instant>> promotions;
 
-    private Inventory inventory = new Inventory(Instant.MIN, List.of());
+    private final Slot<Layout> layouts;
 
-    /**
-     * Where pods can go.
-     *
-     * @param zones of the machines, by their names
-     */
-    record Machines(Map<String, String> zones) {}
+    private record Layout(List<PodRef> pods, Instant since) {}
 
-    private record Inventory(Instant at, List<Node> nodes) {}
+    /** A healthy RedisCluster in one reconciliation. */
+    record Subject(
+            RedisCluster cluster,
+            ClusterPods pods,
+            Optional<SlotOwnership> ownership,
+            RollingUpdate pending,
+            Collection<Pod> podObjects,
+            Collection<PersistentVolumeClaim> claims,
+            KubernetesClient client) {
+
+        String uid() {
+            return cluster.getMetadata().getUid();
+        }
+    }
 
     public SpreadStep(ClusterMemory memory, Clock clock) {
         this.moves = memory.slot();
+        this.promotions = memory.slot();
+        this.layouts = memory.slot();
+        this.inventory = new Inventory(clock);
         this.clock = clock;
     }
 
-    /** The pod to move now; to be asked only while all is well, and nothing else is to be done. */
-    public Optional<Step> next(RedisCluster cluster, ClusterPods pods, RollingUpdate pending, KubernetesClient client) {
-        List<Group> groups = cluster.getSpec().getScheduling().getNode().getSpread() == Spread.None
-                ? List.of()
-                : NodeSpread.groups(cluster, pods).stream()
-                        .filter(SpreadStep::isTogether)
-                        .toList();
-        boolean isMoving = Stream.of(pods.data(), pods.sentinels())
-                .flatMap(Collection::stream)
-                .anyMatch(PodRef::terminating);
-        if (groups.isEmpty() || isMoving) {
-            return Optional.empty();
-        }
-        Machines machines = machines(cluster, nodes(client));
-        Map<String, Instant> moved =
-                moves.computeIfAbsent(cluster.getMetadata().getUid(), uid -> new ConcurrentHashMap<>());
-        return groups.stream()
-                .flatMap(group -> tooClose(group, machines).stream())
-                .filter(pod -> isWorthIt(moved.get(pod.name())))
-                .findFirst()
-                .flatMap(pod -> Stream.of(pending.sentinels(), pending.data())
-                        .flatMap(set -> set.pods().stream())
-                        .filter(one -> one.name().equals(pod.name()))
-                        .findFirst())
-                .map(pod -> {
-                    moved.put(pod.name(), clock.instant());
-                    return new Restart(
-                            pod, "another Kubernetes node can run the pod, which spreads the copies of the data again");
-                });
+    /** Returns the next step. Call it only while the RedisCluster is healthy, and may be disrupted. */
+    public Optional<Step> next(
+            RedisCluster cluster,
+            ClusterPods pods,
+            Optional<SlotOwnership> ownership,
+            RollingUpdate pending,
+            Context<RedisCluster> context) {
+        return next(new Subject(
+                cluster,
+                pods,
+                ownership,
+                pending,
+                context.getSecondaryResources(Pod.class),
+                context.getSecondaryResources(PersistentVolumeClaim.class),
+                context.getClient()));
     }
 
-    /** Only then machines are worth a question. */
+    Optional<Step> next(Subject subject) {
+        ClusterPods pods = subject.pods();
+        boolean isMoving = Stream.concat(pods.data().stream(), pods.sentinels().stream())
+                .anyMatch(pod -> pod.terminating() || !pods.ready().contains(pod.name()));
+        if (isMoving || subject.cluster().getSpec().getScheduling().getNode().getSpread() == Spread.None) {
+            layouts.remove(subject.uid());
+            return Optional.empty();
+        }
+        Optional<Step> step = choose(subject, LIST_EVERY).flatMap(first -> choose(subject, LIST_BEFORE_STEP));
+        step.ifPresent(chosen -> {
+            if (chosen instanceof Restart restart) {
+                history(moves, subject).put(restart.pod().name(), clock.instant());
+            } else if (chosen instanceof Handover handover) {
+                history(promotions, subject).put(handover.replica().pod(), clock.instant());
+                layouts.remove(subject.uid());
+            }
+        });
+        return step;
+    }
+
+    private Optional<Step> choose(Subject subject, Duration maxAge) {
+        List<Group> groups = NodeSpread.groups(subject.cluster(), subject.pods());
+        List<Group> together = groups.stream().filter(SpreadStep::isTogether).toList();
+        boolean balance = isSteady(subject) && hasCrowdedPrimaries(subject, groups) && !wasSwitchedOverByUser(subject);
+        if (together.isEmpty() && !balance) {
+            return Optional.empty();
+        }
+        List<Node> nodes = inventory.nodes(subject.client(), maxAge);
+        PodMoves data = moves(subject, subject.pods().data(), nodes);
+        PodMoves sentinels = moves(subject, subject.pods().sentinels(), nodes);
+        Optional<Step> separation = together.stream()
+                .flatMap(
+                        group -> (data.peers().containsAll(group.pods()) ? data : sentinels).separating(group).stream())
+                .findFirst()
+                .flatMap(pod -> restart(subject, pod, "which spreads the copies of the data again"));
+        if (!balance) {
+            return separation;
+        }
+        return new PrimaryBalance(groups, pod -> nodes.isEmpty() || data.zones().containsKey(pod.machine()))
+                .firstPromotion()
+                .filter(pod -> isDue(history(promotions, subject).get(pod.name()), PROMOTE_AGAIN))
+                .flatMap(pod -> switchover(subject, pod))
+                .or(() -> separation)
+                .or(() -> data.enablingSwitchover(groups)
+                        .flatMap(pod -> restart(subject, pod, "which lets a switchover spread the primaries")));
+    }
+
     private static boolean isTogether(Group group) {
         return Stream.<Function<PodRef, String>>of(PodRef::machine, PodRef::zone)
                 .anyMatch(place -> group.pods().stream().map(place).distinct().count()
                         < group.pods().size());
     }
 
-    /** One list for all RedisClusters: each of them asks at every look while its copies share a node or zone. */
-    private synchronized List<Node> nodes(KubernetesClient client) {
-        Instant now = clock.instant();
-        if (inventory.at().isBefore(now.minus(LIST_EVERY))) {
-            inventory = new Inventory(now, list(client));
-        }
-        return inventory.nodes();
+    private boolean isSteady(Subject subject) {
+        List<PodRef> pods = subject.pods().data();
+        Layout layout = layouts.compute(
+                subject.uid(),
+                (uid, last) -> last != null && last.pods().equals(pods) ? last : new Layout(pods, clock.instant()));
+        return isDue(layout.since(), STEADY)
+                && subject.ownership().stream()
+                        .flatMap(ownership -> ownership.shards().stream())
+                        .flatMap(shard -> shard.replicas().stream())
+                        .allMatch(replica -> replica.uptimeMillis() >= STEADY.toMillis());
     }
 
-    private static List<Node> list(KubernetesClient client) {
-        try {
-            return client.nodes().list().getItems();
-        } catch (KubernetesClientException e) { // also who may not ask: the condition says what a person can do
-            return List.of();
-        }
+    /** Returns whether one Kubernetes node runs half of the primaries, and every shard has a replica. */
+    private static boolean hasCrowdedPrimaries(Subject subject, List<Group> groups) {
+        List<Shard> shards = subject.ownership().map(SlotOwnership::shards).orElse(List.of());
+        int limit = PrimaryBalance.limit(shards.size());
+        return limit > 0
+                && groups.size() == shards.size()
+                && groups.stream()
+                        .allMatch(group -> group.pods().stream()
+                                        .filter(NodeSpread::isPrimary)
+                                        .count()
+                                == 1)
+                && shards.stream()
+                        .collect(Collectors.groupingBy(shard -> shard.primary().machine(), Collectors.counting()))
+                        .values()
+                        .stream()
+                        .anyMatch(count -> count > limit);
     }
 
-    /** One that can't go elsewhere, for its volume or for want of room, is not restarted again and again. */
-    private boolean isWorthIt(Instant last) {
-        return last == null || last.plus(AGAIN).isBefore(clock.instant());
+    private boolean wasSwitchedOverByUser(Subject subject) {
+        String request = Optional.ofNullable(subject.cluster().getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(FailoverRequest.ANNOTATION))
+                .orElse("");
+        String seconds = request.substring(request.indexOf('/') + 1);
+        return seconds.matches("[0-9]{1,10}")
+                && Math.abs(clock.instant().getEpochSecond() - Long.parseLong(seconds)) < PROMOTE_AGAIN.toSeconds();
     }
 
-    /** Those that take pods of {@code cluster}, as far as that can be told. */
-    static Machines machines(RedisCluster cluster, List<Node> nodes) {
-        Map<String, String> wanted = Optional.ofNullable(
-                        cluster.getSpec().getScheduling().getNodeSelector())
-                .orElse(Map.of());
-        return new Machines(nodes.stream()
-                .filter(node -> !Boolean.TRUE.equals(node.getSpec().getUnschedulable()))
-                .filter(node -> node.getSpec().getTaints() == null
-                        || node.getSpec().getTaints().stream()
-                                .allMatch(taint -> taint.getEffect().equals("PreferNoSchedule")))
-                .filter(node -> labels(node).entrySet().containsAll(wanted.entrySet()))
-                .collect(Collectors.toMap(node -> node.getMetadata().getName(), node -> labels(node)
-                        .getOrDefault(Labels.ZONE, ""))));
+    private PodMoves moves(Subject subject, List<PodRef> peers, List<Node> nodes) {
+        Map<String, Node> usable = peers.stream()
+                .limit(1)
+                .flatMap(peer -> named(subject.podObjects(), peer.name()).stream())
+                .flatMap(pod -> nodes.stream().filter(node -> NodeFit.canRun(node, pod.getSpec())))
+                .collect(Collectors.toMap(node -> node.getMetadata().getName(), node -> node));
+        return new PodMoves(
+                peers,
+                usable.values().stream()
+                        .collect(Collectors.toMap(
+                                node -> node.getMetadata().getName(),
+                                node -> node.getMetadata().getLabels().getOrDefault(Labels.ZONE, ""))),
+                (pod, node) -> isDue(history(moves, subject).get(pod.name()), MOVE_AGAIN)
+                        && canMountVolumes(subject, pod, usable.get(node)));
     }
 
-    private static Map<String, String> labels(Node node) {
-        return Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
+    /** A volume that cannot be read counts as local, and a volume that is being deleted would not come back at all. */
+    private boolean canMountVolumes(Subject subject, PodRef pod, Node node) {
+        return named(subject.podObjects(), pod.name()).stream()
+                .flatMap(object -> object.getSpec().getVolumes().stream())
+                .map(Volume::getPersistentVolumeClaim)
+                .filter(Objects::nonNull)
+                .allMatch(source -> named(subject.claims(), source.getClaimName())
+                        .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
+                        .map(claim -> claim.getSpec().getVolumeName())
+                        .flatMap(name -> inventory.volume(name, subject.client()))
+                        .filter(volume -> NodeFit.canMount(node, volume))
+                        .isPresent());
     }
 
-    /** A pod of {@code group} that is with more of the others than it has to be, and is no primary. */
-    static Optional<PodRef> tooClose(Group group, Machines machines) {
-        return tooClose(group, PodRef::machine, machines.zones().keySet())
-                .or(() -> tooClose(
-                        group, PodRef::zone, Set.copyOf(machines.zones().values())));
+    private static Optional<Step> restart(Subject subject, PodRef pod, String effect) {
+        return Stream.of(subject.pending().sentinels(), subject.pending().data())
+                .flatMap(set -> set.pods().stream())
+                .filter(one -> one.name().equals(pod.name()))
+                .findFirst()
+                .map(one -> new Restart(one, "another Kubernetes node can run the pod, " + effect));
     }
 
-    private static Optional<PodRef> tooClose(Group group, Function<PodRef, String> place, Set<String> places) {
-        Map<String, List<PodRef>> byPlace = group.pods().stream().collect(Collectors.groupingBy(place));
-        if (byPlace.containsKey("")) {
-            return Optional.empty(); // nobody knows yet
-        }
-        List<PodRef> most = byPlace.values().stream()
-                .max(Comparator.comparingInt(List::size))
-                .orElseThrow();
-        boolean isBetterElsewhere = places.stream()
-                .filter(name -> !name.isEmpty())
-                .anyMatch(name -> byPlace.getOrDefault(name, List.of()).size() + 1 < most.size());
-        return isBetterElsewhere
-                ? most.stream()
-                        .filter(pod -> !pod.roleLabel().equals(Labels.PRIMARY))
-                        .max(Comparator.comparingInt(PodRef::ordinal))
-                : Optional.empty();
+    private static Optional<Step> switchover(Subject subject, PodRef pod) {
+        SlotOwnership ownership = subject.ownership().orElseThrow();
+        return ownership.shards().stream()
+                .flatMap(shard -> ownership
+                        .failoverCandidate(shard, replica -> replica.pod().equals(pod.name()))
+                        .<Step>map(replica -> new Handover(
+                                replica,
+                                shard.primary(),
+                                ClusterSpec.shards(subject.cluster()).handoverPatienceMillis(),
+                                "one Kubernetes node runs half or more of the primaries, so its loss would prevent"
+                                        + " an automatic failover"))
+                        .stream())
+                .findFirst();
+    }
+
+    private static <T extends HasMetadata> Optional<T> named(Collection<T> objects, String name) {
+        return objects.stream()
+                .filter(object -> object.getMetadata().getName().equals(name))
+                .findFirst();
+    }
+
+    private static Map<String, Instant> history(Slot<Map<String, Instant>> slot, Subject subject) {
+        return slot.computeIfAbsent(subject.uid(), uid -> new ConcurrentHashMap<>());
+    }
+
+    private boolean isDue(Instant last, Duration pause) {
+        return last == null || last.plus(pause).isBefore(clock.instant());
     }
 }

@@ -55,10 +55,19 @@ public final class VolumeClasses {
                         OTHER_CLASS,
                         "retained volumes keep their StorageClass, although the spec requests StorageClass " + wanted
                                 + ": "
-                                + names(others)
-                                + ". If there are replicas, replace one volume at a time, and wait for Ready "
-                                + "before the next: kubectl delete pvc --wait=false -n "
-                                + cluster.getMetadata().getNamespace() + " <claim>, then delete its pod"));
+                                + names(others) + ". " + replacement(cluster)));
+    }
+
+    /** The condition Ready is True while a replica is missing or still syncs, so it does not show a second copy. */
+    private static String replacement(RedisCluster cluster) {
+        int primaries =
+                ClusterSpec.isSharded(cluster) ? ClusterSpec.shards(cluster).shards() : 1;
+        return ClusterSpec.dataPods(cluster) <= primaries
+                ? "Each volume holds the only copy of its data. To change the StorageClass, restore a backup into a"
+                        + " new RedisCluster"
+                : "Replace one volume at a time, and only while the condition TopologyHealthy is True: kubectl delete"
+                        + " pvc --wait=false -n " + cluster.getMetadata().getNamespace()
+                        + " <claim>, then delete its pod";
     }
 
     private static boolean isLate(PersistentVolumeClaim claim, Instant now) {

@@ -39,7 +39,7 @@ class NodeSpreadIT {
             shop.awaitCondition("PodsSpread", "False", "OneNode");
             assertThat(shop.condition("PodsSpread").orElseThrow().getMessage())
                     .startsWith("all copies and all sentinels on node " + last)
-                    .contains("kubectl delete pod -n one-machine ");
+                    .contains("at least 3 Kubernetes nodes");
             String primary = shop.status().getCurrentPrimary();
 
             drained.forEach(node -> unschedulable(node, false));

@@ -3,15 +3,21 @@ package io.redtier.operator.rediscluster.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.status.StatusCondition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeSpreadTest {
 
@@ -24,16 +30,69 @@ class NodeSpreadTest {
     void namesTheNodeThatHasAllAndWhatToDo() {
         assertThat(look(List.of("a", "a", "a"), List.of("a", "a", "a")))
                 .isEqualTo("False OneNode all copies and all sentinels on node a: if that Kubernetes node"
-                        + " fails, all of them are lost. The pods are moved when another Kubernetes node is"
-                        + " available; to move them manually: kubectl delete pod -n shop shop-1"
-                        + " shop-sentinel-1 shop-sentinel-2");
+                        + " fails, all of them are lost. Provide at least 3 Kubernetes nodes that can run the pods."
+                        + " The operator then spreads the pods");
         assertThat(look(List.of("a", "b", "a"), List.of("c", "c", "c")))
-                .startsWith("False OneNode all sentinels on node c:")
-                .endsWith("kubectl delete pod -n shop shop-sentinel-1 shop-sentinel-2");
-        assertThat(look(List.of("a", "b", "a"), List.of("c", "c", "a"))).startsWith("True SeveralNodes");
+                .startsWith("False OneNode all sentinels on node c:");
+        assertThat(look(List.of("a", "b", "a"), List.of("a", "b", "c"))).startsWith("True SeveralNodes");
         assertThat(look(List.of("a", "", ""), List.of("a")))
                 .as("what is missing is told elsewhere")
                 .isEmpty();
+    }
+
+    @Test
+    void reportsTheMajorityOfTheSentinelsOnOneNode() {
+        assertThat(look(List.of("a", "b", "a"), List.of("c", "c", "a")))
+                .startsWith("False MajorityOnOneNode 2 of 3 sentinels on node c: if that Kubernetes node fails,"
+                        + " automatic failover does not work, because it needs a quorum of 2 sentinels."
+                        + " Provide at least 3 Kubernetes nodes");
+    }
+
+    @Test
+    void aQuorumAboveTheMajorityNeedsMoreNodes() {
+        List<String> sentinels = List.of("a", "a", "b", "b", "c");
+        SentinelSpec spec = new SentinelSpec();
+        spec.setReplicas(5);
+        cluster.getSpec().setSentinel(spec);
+        assertThat(look(List.of("a", "b", "c"), sentinels)).startsWith("True");
+
+        spec.setQuorum(4);
+        assertThat(look(List.of("a", "b", "c"), sentinels))
+                .startsWith("False MajorityOnOneNode 2 of 5 sentinels on node a; 2 of 5 sentinels on node b:")
+                .contains("at least 5 Kubernetes nodes");
+
+        spec.setQuorum(5);
+        assertThat(look(List.of("a", "b", "c"), sentinels)).contains("Set spec.sentinel.quorum below");
+    }
+
+    @Test
+    void aMissingSentinelNeitherWarnsNorPromisesAnything() {
+        assertThat(look(List.of("a", "b", "c"), List.of("a", "b"))).isEmpty();
+    }
+
+    @Test
+    void neverAdvisesDeletingThePodsThatRemainAfterANodeLoss() {
+        assertThat(look(List.of("a", "a", ""), List.of("a", "a", "")))
+                .startsWith("False OneNode")
+                .doesNotContain("delete");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "aaa, bbb, False MajorityOnOneNode 3 of 3 primaries on node a:, at least 3 Kubernetes nodes",
+        "aab, bca, False MajorityOnOneNode 2 of 3 primaries on node a:, a majority of 2 primaries",
+        "abc, bca, True SeveralNodes, any one Kubernetes node can fail",
+        "aabc, bcab, False MajorityOnOneNode 2 of 4 primaries on node a:, at least 4 Kubernetes nodes",
+        "aabbc, bccaa, True SeveralNodes, any one Kubernetes node can fail"
+    })
+    void reportsHalfOfThePrimariesOnOneNode(String primaries, String replicas, String start, String part) {
+        List<PodRef> data = new ArrayList<>();
+        for (int i = 0; i < primaries.length(); i++) {
+            data.add(pod(OF_DATA, 2 * i, primaries.substring(i, i + 1), "primary", String.valueOf(i)));
+            data.add(pod(OF_DATA, 2 * i + 1, replicas.substring(i, i + 1), "replica", String.valueOf(i)));
+        }
+
+        assertThat(text(Specs.sharded(), data, List.of())).startsWith(start).contains(part);
     }
 
     @Test
@@ -65,13 +124,19 @@ class NodeSpreadTest {
                 .get()
                 .extracting(StatusCondition::message)
                 .asString()
-                .startsWith("all copies of shard 1 on node b:")
-                .endsWith("kubectl delete pod -n shop shop-3");
+                .startsWith("all copies of shard 1 on node b:");
     }
 
     /** @param data the node of each data pod, of which the first is the primary */
     private String look(List<String> data, List<String> sentinels) {
-        ClusterPods pods = new ClusterPods(pods(OF_DATA, data), data.size(), pods(OF_SENTINELS, sentinels), Set.of());
+        return text(cluster, pods(OF_DATA, data), pods(OF_SENTINELS, sentinels));
+    }
+
+    private static String text(RedisCluster cluster, List<PodRef> data, List<PodRef> sentinels) {
+        Set<String> ready = Stream.concat(data.stream(), sentinels.stream())
+                .map(PodRef::name)
+                .collect(Collectors.toSet());
+        ClusterPods pods = new ClusterPods(data, data.size(), sentinels, ready);
         return NodeSpread.condition(cluster, pods)
                 .map(condition -> condition.truth().text() + " " + condition.reason() + " " + condition.message())
                 .orElse("");

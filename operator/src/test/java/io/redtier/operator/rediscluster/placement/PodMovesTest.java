@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.NodeSpread.Group;
-import io.redtier.operator.rediscluster.placement.SpreadStep.Machines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +11,10 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SpreadStepTest {
+class PodMovesTest {
 
     /** Machines a and b are in zone x, c in zone y; none of the others takes pods. */
-    private static final Machines ALL = new Machines(Map.of("a", "x", "b", "x", "c", "y"));
+    private static final Map<String, String> ALL = Map.of("a", "x", "b", "x", "c", "y");
 
     @ParameterizedTest
     @CsvSource({
@@ -43,12 +42,14 @@ class SpreadStepTest {
                     i == 0 ? "primary" : "replica",
                     "",
                     machine,
-                    ALL.zones().getOrDefault(machine, "")));
+                    ALL.getOrDefault(machine, "")));
         }
 
-        assertThat(SpreadStep.tooClose(new Group("all copies", pods), ALL).map(PodRef::name))
+        assertThat(new PodMoves(pods, ALL, (pod, node) -> true)
+                        .separating(new Group("all copies", pods))
+                        .map(PodRef::name))
                 .isEqualTo(Optional.ofNullable(moved));
-        assertThat(SpreadStep.tooClose(new Group("all copies", pods), new Machines(Map.of())))
+        assertThat(new PodMoves(pods, Map.of(), (pod, node) -> true).separating(new Group("all copies", pods)))
                 .as("nobody knows the machines")
                 .isEmpty();
     }
