@@ -84,7 +84,7 @@ final class RolloutStep {
                         && !state.rollingOut()
                         && !ClusterSpec.isPaused(cluster)
                         && maintenance.window().allows(Disruption.POD_RESTART)
-                ? spread.next(cluster, seen.pods(), rollout.rollingUpdate(), context.getClient())
+                ? spread.next(cluster, seen.pods(), nodes.ownership(), rollout.rollingUpdate(), context)
                         .filter(step -> check.ofStep(step).isEmpty())
                         .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods()))
                         .orElse(state)

@@ -155,7 +155,7 @@ public class ClusterEvents {
         condition(before, now, Budgets.EXCEEDED, List.of(Budgets.REASON), all);
         condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
         condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
-        condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE), all);
+        condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE, NodeSpread.MAJORITY), all);
         condition(before, now, BindingRights.TYPE, List.of(BindingRights.UNRESTRICTED), all);
         condition(before, now, MaintenanceStep.CONDITION, List.of(MaintenanceStep.INVALID), all);
         condition(before, now, AutoscalingStep.CONDITION, List.of(AutoscalingStep.CONFLICT), all);
