@@ -106,6 +106,15 @@ public class RedisClusterStatus {
     private List<String> unlabelledPasswords;
 
     @JsonPropertyDescription(
+            "The leader election Lease of the operator that wrote this status, as namespace/name, or none without "
+                    + "leader election. The status is outdated while no operator renews that Lease.")
+    private String operatorLease;
+
+    @JsonPropertyDescription(
+            "The value of the annotation redtier.io/failover that was last fulfilled. It does not take effect again.")
+    private String lastFailoverRequest;
+
+    @JsonPropertyDescription(
             "Conditions: Ready (a client that uses the binding Secret can write now), Progressing, Degraded, "
                     + "TopologyHealthy, ConfigurationApplied and NetworkIsolated. Also present when they apply: PodsSpread "
                     + "(with replicas or sentinels: whether the pods run on more than one Kubernetes node), CertificatesValid "

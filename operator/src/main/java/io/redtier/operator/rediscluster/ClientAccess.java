@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
@@ -8,9 +9,14 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.resources.Services;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Checks that clients reach the primary by the binding Secret: that it and the Service exist, and that the Service
@@ -45,6 +51,30 @@ public final class ClientAccess {
                         + (ClusterSpec.isPaused(cluster)
                                 ? "Remove spec.paused to have it created"
                                 : "The operator will create it shortly"))));
+    }
+
+    /** The operator cannot correct an edited selector while it is paused, and never removes the keys of others. */
+    static Optional<BlockingError> wrongSelector(
+            RedisCluster cluster, Collection<Service> services, Collection<Pod> pods, Set<String> primaries) {
+        String name = ClusterNames.primary(cluster);
+        Map<String, String> expected =
+                Services.PrimaryService.desired(cluster).getSpec().getSelector();
+        return services.stream()
+                .filter(service -> service.getMetadata().getName().equals(name))
+                .map(service -> Objects.requireNonNullElse(service.getSpec().getSelector(), Map.<String, String>of()))
+                .filter(selector -> !selector.equals(expected))
+                .filter(selector -> !selector.entrySet().containsAll(expected.entrySet())
+                        || pods.stream()
+                                .filter(pod ->
+                                        primaries.contains(pod.getMetadata().getName()))
+                                .noneMatch(pod ->
+                                        pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet())))
+                .findFirst()
+                .map(selector -> new BlockingError(
+                        NO_ENDPOINT,
+                        "Service " + name
+                                + " does not route to the primary, because its selector was changed. Set the selector to "
+                                + new TreeMap<>(expected)));
     }
 
     /**

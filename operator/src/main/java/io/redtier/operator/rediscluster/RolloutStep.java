@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.PodAdmission;
@@ -16,6 +18,8 @@ import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.KubernetesFaults;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.observation.SwitchoverRequests;
+import io.redtier.operator.rediscluster.observation.UnreadyNodes;
 import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -27,7 +31,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -38,6 +41,7 @@ final class RolloutStep {
     private final Duration progressDeadline;
     private final SpreadStep spread;
     private final RejectedPods rejected;
+    private final UnreadyNodes unreadyNodes = new UnreadyNodes();
 
     /** @param progressDeadline how long a pod may take to serve */
     RolloutStep(ClusterMemory memory, RejectedPods rejected, Clock clock, Duration progressDeadline) {
@@ -70,14 +74,21 @@ final class RolloutStep {
             planned.plan().steps().forEach(step -> check.ofStep(step).ifPresent(why -> withheld.put(step, why)));
         }
         ClusterObservation nodes =
-                planned.withhold(withheld.keySet()).with(ClusterSpec.failoverRequest(cluster, clock.instant()));
+                planned.withhold(withheld.keySet()).with(SwitchoverRequests.pending(cluster, clock.instant()));
         // The remark about StorageClasses is permanent, and must not hide a rejection.
         Optional<BlockingError> error = specError
                 .filter(found -> !found.reason().equals(VolumeClasses.OTHER_CLASS))
                 .or(() -> rejection(cluster, check, withheld.values(), context))
                 .or(() -> specError);
-        ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods())
-                .with(new KubernetesFaults(volumes.problem(), List.of()));
+        KubernetesFaults faults = new KubernetesFaults(
+                volumes.problem(),
+                unreadyNodes.describe(seen.pods(), context.getClient()),
+                ClientAccess.wrongSelector(
+                        cluster,
+                        context.getSecondaryResources(Service.class),
+                        context.getSecondaryResources(Pod.class),
+                        nodes.primaries()));
+        ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods()).with(faults);
         return state.isHealthy()
                         && volumes.problem().isEmpty()
                         && !Following.hasCopy(cluster)
@@ -86,7 +97,8 @@ final class RolloutStep {
                         && maintenance.window().allows(Disruption.POD_RESTART)
                 ? spread.next(cluster, seen.pods(), nodes.ownership(), rollout.rollingUpdate(), context)
                         .filter(step -> check.ofStep(step).isEmpty())
-                        .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods()))
+                        .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods())
+                                .with(faults))
                         .orElse(state)
                 : state;
     }

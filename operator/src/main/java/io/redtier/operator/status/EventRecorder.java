@@ -44,19 +44,24 @@ public class EventRecorder {
 
     /** Tells of something that went as it should. */
     public void normal(HasMetadata about, String reason, String message) {
-        record(about, "Normal", reason, message);
+        record(about, "Normal", reason, message, "");
+    }
+
+    /** Records a change every time it happens. It is suppressed only if derived again from the same resource version. */
+    public void transition(HasMetadata about, String reason, String message) {
+        record(about, "Normal", reason, message, "/" + about.getMetadata().getResourceVersion());
     }
 
     /** Tells of something that a person may have to act on. */
     public void warning(HasMetadata about, String reason, String message) {
-        record(about, "Warning", reason, message);
+        record(about, "Warning", reason, message, "");
     }
 
-    private void record(HasMetadata about, String type, String reason, String text) {
+    private void record(HasMetadata about, String type, String reason, String text, String occurrence) {
         String message = Brief.of(text);
         Instant now = clock.instant();
         String identity = about.getMetadata().getUid() + "/" + reason + "/" + message;
-        if (!isDue(identity, now)) {
+        if (!isDue(identity + occurrence, now)) {
             return;
         }
         LOG.infof("%s: %s", reason, text);

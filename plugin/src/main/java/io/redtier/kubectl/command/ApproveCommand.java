@@ -9,9 +9,12 @@ import io.redtier.kubectl.status.Approval;
 import io.redtier.kubectl.status.ClusterSummary;
 import io.redtier.kubectl.text.Table;
 import io.redtier.kubectl.text.Table.Cell;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Approves a step. */
@@ -36,16 +39,25 @@ final class ApproveCommand extends ClusterCommand {
     @Mixin
     private OutputFormat output;
 
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = TargetOptions.Time.class,
+            description = "How long to wait until the step is no longer pending. Default: do not wait.")
+    private Duration timeout;
+
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
         JsonNode cluster = kubectl.get(Kind.RedisCluster, name);
-        List<Approval> approvals = ClusterSummary.of(cluster).waiting().stream()
-                .flatMap(waiting -> waiting.approvals().stream())
-                .distinct()
-                .toList();
+        OperatorCheck operator = new OperatorCheck(kubectl, terminal);
+        Optional<String> outdated = operator.outdated(cluster);
+        List<Approval> approvals = pending(cluster);
         if (id == null) {
             list(terminal, approvals);
-            return ExitCode.OK;
+            return operator.warn(outdated, ExitCode.OK);
+        }
+        if (outdated.isPresent()) {
+            throw new PluginFailure(ExitCode.NOT_WELL, "cannot approve: " + outdated.get());
         }
         Approval approval = approvals.stream()
                 .filter(one -> one.id().equals(id))
@@ -57,10 +69,26 @@ final class ApproveCommand extends ClusterCommand {
                                 + name));
         consent.require(terminal, "Approve this step: " + approval.what() + "?");
         kubectl.annotate(Kind.RedisCluster, name, Approval.ANNOTATION, id);
+        if (timeout != null) {
+            new Patience(timeout)
+                    .await(
+                            () -> Optional.of(id).filter(any -> pending(kubectl.get(Kind.RedisCluster, name)).stream()
+                                    .noneMatch(one -> one.id().equals(id))),
+                            "the step is approved, but still pending; see: kubectl redtier status " + name + " -n "
+                                    + kubectl.namespace(),
+                            () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
+        }
         terminal.out()
                 .println(
                         "approved; check progress with: kubectl redtier status " + name + " -n " + kubectl.namespace());
         return ExitCode.OK;
+    }
+
+    private static List<Approval> pending(JsonNode cluster) {
+        return ClusterSummary.of(cluster).waiting().stream()
+                .flatMap(waiting -> waiting.approvals().stream())
+                .distinct()
+                .toList();
     }
 
     private void list(Terminal terminal, List<Approval> approvals) {

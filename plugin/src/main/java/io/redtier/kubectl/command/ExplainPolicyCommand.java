@@ -45,7 +45,10 @@ final class ExplainPolicyCommand extends ClusterCommand {
                     all.stream().map(PolicySummary::name).toList());
         }
         output.print(terminal, found, policy -> tree(policy, terminal.style()));
-        return found.stream().allMatch(PolicySummary::isInForce) ? ExitCode.OK : ExitCode.NOT_WELL;
+        OperatorCheck operator = new OperatorCheck(kubectl, terminal);
+        return operator.warn(
+                operator.outdated(),
+                found.stream().allMatch(PolicySummary::isInForce) ? ExitCode.OK : ExitCode.NOT_WELL);
     }
 
     private static Tree tree(GatewayStatus gateway) {

@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
@@ -38,7 +39,12 @@ final class FailoverCommand extends ClusterCommand {
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        ClusterSummary cluster = ClusterSummary.of(kubectl.get(Kind.RedisCluster, name));
+        JsonNode found = kubectl.get(Kind.RedisCluster, name);
+        OperatorCheck operator = new OperatorCheck(kubectl, terminal);
+        operator.outdated(found).ifPresent(why -> {
+            throw new PluginFailure(ExitCode.NOT_WELL, "cannot fail over: " + why);
+        });
+        ClusterSummary cluster = ClusterSummary.of(operator.hasWaited() ? kubectl.get(Kind.RedisCluster, name) : found);
         if ("Paused".equals(cluster.phase())) {
             throw new PluginFailure(
                     ExitCode.NOT_WELL, "cannot fail over while spec.paused is true; set it to false first");
@@ -64,7 +70,8 @@ final class FailoverCommand extends ClusterCommand {
         String successor = patience.await(
                 () -> successor(kubectl, primary.pod()),
                 primary.pod() + " is still the primary; see what the operator is waiting for: kubectl redtier status "
-                        + name);
+                        + name,
+                () -> new OperatorCheck(kubectl, terminal).outdated(found));
         terminal.out().println(successor + " is now the primary");
         return ExitCode.OK;
     }

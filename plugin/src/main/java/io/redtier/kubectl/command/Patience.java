@@ -21,13 +21,20 @@ final class Patience {
                     + " cancel the request. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
+    Patience() {}
+
+    Patience(Duration timeout) {
+        this.timeout = timeout;
+    }
+
     /**
      * Looks again and again.
      *
      * @param result empty as long as it is not done
      * @param otherwise what to say if it is not done in time
+     * @param outdated why no operator acts; asked for only after the timeout
      */
-    <T> T await(Supplier<Optional<T>> result, String otherwise) {
+    <T> T await(Supplier<Optional<T>> result, String otherwise, Supplier<Optional<String>> outdated) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<T> found = result.get();
@@ -35,7 +42,9 @@ final class Patience {
                 return found.get();
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new PluginFailure(ExitCode.TIMED_OUT, otherwise);
+                throw new PluginFailure(
+                        ExitCode.TIMED_OUT,
+                        outdated.get().map(why -> otherwise + "; " + why).orElse(otherwise));
             }
             try {
                 Thread.sleep(POLL_MILLIS);

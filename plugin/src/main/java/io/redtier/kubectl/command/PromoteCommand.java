@@ -83,12 +83,17 @@ final class PromoteCommand extends ClusterCommand {
             return cancel(kubectl, terminal, cluster);
         }
         requirePromotable(cluster);
+        // The question states which writes may be lost, and a request would be carried out at an unknown time.
+        new OperatorCheck(kubectl, terminal).outdated(cluster).ifPresent(why -> {
+            throw new PluginFailure(ExitCode.NOT_WELL, "cannot promote: " + why);
+        });
         Promotion promotion = force ? Promotion.Force : writesStopped ? Promotion.WritesStopped : Promotion.StopWrites;
         consent.require(terminal, question(promotion, cluster));
         long generation = request(kubectl, promotion.name());
         String result = patience.await(
                 () -> progress(kubectl.get(Kind.RedisCluster, name), generation, terminal),
-                name + " is not promoted yet; " + stillRequested(cluster));
+                name + " is not promoted yet; " + stillRequested(cluster),
+                () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
         terminal.out().println(SafeText.of(result));
         return ExitCode.OK;
     }
@@ -149,8 +154,8 @@ final class PromoteCommand extends ClusterCommand {
                                     current.at("/status/observedGeneration").asLong() >= generation
                                             && entry(current, "conditions").isMissingNode());
                 },
-                "the request is withdrawn, but the source may still reject writes; see: kubectl redtier status "
-                        + name);
+                "the request is withdrawn, but the source may still reject writes; see: kubectl redtier status " + name,
+                () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
         terminal.out().println("no promotion of " + name + " is requested; it keeps following its source");
         return ExitCode.OK;
     }

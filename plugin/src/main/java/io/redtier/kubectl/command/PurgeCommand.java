@@ -79,7 +79,8 @@ final class PurgeCommand extends ClusterCommand {
         boolean wasTroubled = trouble(policy).isPresent();
         List<String> emptied = patience.await(
                 () -> emptied(kubectl, request, wasTroubled),
-                "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name);
+                "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name,
+                () -> new OperatorCheck(kubectl, terminal).outdated());
         terminal.out().println("purged: " + (tags == null ? "" : tagList() + " in ") + String.join(", ", emptied));
         return ExitCode.OK;
     }

@@ -91,7 +91,7 @@ final class QuotaCommand extends ClusterCommand {
             consent.require(terminal, "Reset the usage of " + subject + " in the limit " + limit + "?");
         }
         SubjectUsageStatus answer =
-                ask(kubectl, policy.at("/metadata/namespace").asText(), subject);
+                ask(kubectl, terminal, policy.at("/metadata/namespace").asText(), subject);
         if (answer.getError() != null) {
             throw new PluginFailure(ExitCode.NOT_WELL, answer.getError());
         }
@@ -132,7 +132,7 @@ final class QuotaCommand extends ClusterCommand {
     }
 
     /** Removes the annotation afterwards, so that a restored policy does not repeat a reset. */
-    private SubjectUsageStatus ask(Kubectl kubectl, String namespace, String subject) {
+    private SubjectUsageStatus ask(Kubectl kubectl, Terminal terminal, String namespace, String subject) {
         String request = String.join(
                 "/",
                 reset ? "reset" : "show",
@@ -146,7 +146,8 @@ final class QuotaCommand extends ClusterCommand {
                 reset
                         ? "the operator has not answered yet, and will still reset the usage later; to cancel the reset, run: kubectl annotate ratelimitpolicy "
                                 + name + " -n " + namespace + " " + ANNOTATION + "-"
-                        : "the operator has not answered yet; see: kubectl redtier explain policy " + name);
+                        : "the operator has not answered yet; see: kubectl redtier explain policy " + name,
+                () -> new OperatorCheck(kubectl, terminal).outdated());
         kubectl.run(List.of("annotate", Kind.RateLimitPolicy.resource(), name, ANNOTATION + "-"));
         return answer;
     }

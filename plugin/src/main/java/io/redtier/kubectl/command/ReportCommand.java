@@ -30,7 +30,7 @@ final class ReportCommand extends NamespacesCommand {
         Path target = file != null
                 ? file
                 : Path.of("redtier-report-" + TIME.format(LocalDateTime.now(ZoneOffset.UTC)) + ".tar.gz");
-        ReportFile.write(kubectl, target);
+        ReportFile.write(kubectl, target, new OperatorCheck(kubectl, terminal)::summarize);
         terminal.out().println(target);
         return ExitCode.OK;
     }

@@ -48,6 +48,7 @@ final class RestartCommand extends ClusterCommand {
         terminal.out()
                 .println("rolling restart of " + name + " requested; check progress with: kubectl redtier status "
                         + name + " -n " + kubectl.namespace());
-        return ExitCode.OK;
+        OperatorCheck operator = new OperatorCheck(kubectl, terminal);
+        return operator.warn(operator.outdated(cluster), ExitCode.OK);
     }
 }

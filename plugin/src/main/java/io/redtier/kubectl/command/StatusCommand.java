@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "status",
         description = "Shows RedisClusters: Redis nodes, replication lag, slots, the"
                 + " operator's next steps, and what blocks them. Exits with 3 if a"
-                + " RedisCluster does not accept writes or needs your action.")
+                + " RedisCluster does not accept writes, needs your action, or has an outdated status.")
 final class StatusCommand extends NamespacesCommand {
 
     @Parameters(
@@ -35,10 +35,9 @@ final class StatusCommand extends NamespacesCommand {
             throw new PluginFailure(
                     ExitCode.USAGE, "cannot look up '" + name + "' across all namespaces; use -n instead of -A");
         }
-        List<JsonNode> found = name == null
-                ? kubectl.list(Kind.RedisCluster.resource())
-                : List.of(kubectl.get(Kind.RedisCluster, name));
-        List<ClusterSummary> clusters = found.stream().map(ClusterSummary::of).toList();
+        OperatorCheck operator = new OperatorCheck(kubectl, terminal);
+        List<ClusterSummary> first = read(kubectl, operator);
+        List<ClusterSummary> clusters = operator.hasWaited() ? read(kubectl, operator) : first;
         if (clusters.isEmpty()) {
             terminal.say(
                     allNamespaces()
@@ -48,5 +47,14 @@ final class StatusCommand extends NamespacesCommand {
         }
         output.print(terminal, clusters, cluster -> StatusTree.of(cluster, terminal.style()));
         return clusters.stream().allMatch(ClusterSummary::isWell) ? ExitCode.OK : ExitCode.NOT_WELL;
+    }
+
+    private List<ClusterSummary> read(Kubectl kubectl, OperatorCheck operator) {
+        List<JsonNode> found = name == null
+                ? kubectl.list(Kind.RedisCluster.resource())
+                : List.of(kubectl.get(Kind.RedisCluster, name));
+        return found.stream()
+                .map(operator::summarize)
+                .toList();
     }
 }

@@ -61,7 +61,8 @@ final class TopCommand extends NamespacesCommand {
                     + (allNamespaces() ? "" : ", and -A includes all namespaces"));
         }
         output.print(terminal, top, () -> TopText.lines(top, terminal.style()));
-        return ExitCode.OK;
+        OperatorCheck operator = new OperatorCheck(kubectl, terminal);
+        return operator.warn(operator.outdated(), ExitCode.OK);
     }
 
     /** A team may be allowed to read its policies, but not the Redis that they use. */

@@ -48,6 +48,23 @@ public final class Kubectl {
         return new Kubectl(new Target(target.kubeconfig(), target.context(), null, true, target.timeout()));
     }
 
+    /** Returns the same client for another namespace. */
+    public Kubectl inNamespace(String namespace) {
+        return new Kubectl(new Target(target.kubeconfig(), target.context(), namespace, false, target.timeout()));
+    }
+
+    /** Returns the object of this name; empty if it or its namespace does not exist. */
+    public Optional<JsonNode> find(String resource, String name) {
+        try {
+            return Optional.of(read(List.of("get", resource, "--output=json", "--", name)));
+        } catch (PluginFailure e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** The objects of a kind where the command is to look. */
     public List<JsonNode> list(String kind, String... selection) {
         List<String> arguments = new ArrayList<>(List.of("get", kind, "--output=json"));

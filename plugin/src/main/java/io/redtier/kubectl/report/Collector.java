@@ -10,6 +10,7 @@ import io.redtier.kubectl.text.Style;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,20 +36,20 @@ final class Collector {
                 "Secrets (secret values were redacted by pattern only)", () -> kubectl.list("secrets"), List.of()))));
     }
 
-    static Report collect(Kubectl kubectl) {
+    static Report collect(Kubectl kubectl, Function<JsonNode, ClusterSummary> summary) {
         Collector collector = new Collector(kubectl);
-        collector.collect();
+        collector.collect(summary);
         return collector.report;
     }
 
-    private void collect() {
+    private void collect(Function<JsonNode, ClusterSummary> summary) {
         // The one thing without which a report is none: its failure ends the command.
         List<JsonNode> clusters = kubectl.list(Kind.RedisCluster.resource());
         report.addText(
                 "status.txt",
                 clusters.stream()
                         .flatMap(
-                                cluster -> StatusTree.of(ClusterSummary.of(cluster), new Style(false)).lines().stream())
+                                cluster -> StatusTree.of(summary.apply(cluster), new Style(false)).lines().stream())
                         .collect(Collectors.joining("\n", "", "\n")));
         report.addYaml("redisclusters.yaml", clusters);
         add(Kind.RedisBackup.resource());

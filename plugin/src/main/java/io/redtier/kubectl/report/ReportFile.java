@@ -1,14 +1,17 @@
 package io.redtier.kubectl.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.status.ClusterSummary;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Function;
 
 /** Writes a report to a file. */
 public final class ReportFile {
@@ -18,7 +21,7 @@ public final class ReportFile {
     private ReportFile() {}
 
     /** @param file a new one, whose name ends with .tar.gz */
-    public static void write(Kubectl kubectl, Path file) {
+    public static void write(Kubectl kubectl, Path file, Function<JsonNode, ClusterSummary> summary) {
         String name = file.toAbsolutePath().getFileName().toString();
         if (!name.endsWith(SUFFIX)) {
             throw new PluginFailure(
@@ -28,7 +31,7 @@ public final class ReportFile {
         if (Files.exists(file)) {
             throw exists(file);
         }
-        Report report = Collector.collect(kubectl);
+        Report report = Collector.collect(kubectl, summary);
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             report.write(name.substring(0, name.length() - SUFFIX.length()), out);
         } catch (FileAlreadyExistsException e) {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param source null unless the RedisCluster follows a source, or is promoted and still names it
  * @param plan what the operator does next
  * @param waiting what it waits for
+ * @param outdated why the other values may no longer be true; null while an operator keeps them current
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterSummary(
@@ -34,7 +35,8 @@ public record ClusterSummary(
         List<Shard> shards,
         SourceSummary source,
         List<Planned> plan,
-        List<Waiting> waiting) {
+        List<Waiting> waiting,
+        String outdated) {
 
     /**
      * A primary and its replicas.
@@ -74,14 +76,23 @@ public record ClusterSummary(
                         .filter(step -> !Boolean.TRUE.equals(step.getDeferred())) // a condition tells of those
                         .map(step -> new Planned(step.getStep(), step.getReason()))
                         .toList(),
-                status.getConditions() == null ? List.of(unseen()) : Waiting.of(status));
+                status.getConditions() == null ? List.of(unseen()) : Waiting.of(status),
+                null);
+    }
+
+    /** Returns the last reported values, without the claim that the RedisCluster is ready. */
+    public ClusterSummary asOutdated(String why) {
+        return new ClusterSummary(namespace, name, mode, null, false, version, shards, source, plan, waiting, why);
     }
 
     /** Returns whether clients can write, or the copy of a source is on course, and no action is needed. */
     @JsonIgnore
     public boolean isWell() {
-        return (ready || isOnCourse())
-                && waiting.stream().noneMatch(one -> one.on().equals(Waiting.PERSON));
+        return outdated == null
+                && (ready || isOnCourse())
+                && waiting.stream()
+                        .noneMatch(one -> one.on().equals(Waiting.PERSON)
+                                || !one.approvals().isEmpty());
     }
 
     @JsonIgnore

@@ -45,6 +45,14 @@ public final class StatusTree {
                             .toList()));
         }
         cluster.waiting().forEach(waiting -> branches.add(tree(waiting)));
+        if (cluster.outdated() != null) {
+            return new Tree(
+                    style.strong(SafeText.of(cluster.namespace() + "/" + cluster.name())) + "  " + cluster.mode() + "  "
+                            + style.bad("Unknown"),
+                    List.of(
+                            Tree.leaf(style.bad(SafeText.of(cluster.outdated()))),
+                            new Tree("last reported", branches)));
+        }
         return new Tree(headline(), branches);
     }
 

@@ -77,7 +77,7 @@ public record Waiting(String on, String reason, String message, List<Approval> a
             if (isTrouble(condition) && told.add(message)) {
                 List<Approval> approvals = Approval.in(message);
                 all.add(new Waiting(
-                        approvals.isEmpty() ? on(condition) : PERSON,
+                        approvals.isEmpty() ? on(condition) : onWithApproval(on(condition)),
                         condition.getReason(),
                         Approval.without(message),
                         approvals));
@@ -103,6 +103,11 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                 .map(ConditionDetail::getMessage)
                 .findFirst()
                 .orElse(Optional.ofNullable(condition.getMessage()).orElse(""));
+    }
+
+    /** Pods that return or a failover may end the wait, and then the approval is not needed. */
+    private static String onWithApproval(String usual) {
+        return usual.equals(PODS) || usual.equals(REDIS) ? usual + ", or your approval" : PERSON;
     }
 
     private static String onSource(String reason) {
@@ -135,8 +140,14 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                     "RedundancyLost",
                     "ResizingVolumes",
                     "ReplacingClaims",
-                    "ReplacingVolumes" -> PODS;
-            case "NoPrimary", "SlotsUnserved", "WaitingForFailover", "FailoverInProgress", "ScriptRunning" -> REDIS;
+                    "ReplacingVolumes",
+                    "TooFewReplicas" -> PODS;
+            case "NoPrimary",
+                    "WritesRejected",
+                    "SlotsUnserved",
+                    "WaitingForFailover",
+                    "FailoverInProgress",
+                    "ScriptRunning" -> REDIS;
             case "StepFailed", "ApplyFailed", "ServiceMissing", "NoEndpoint", "NotObserved" -> OPERATOR;
             default -> PERSON;
         };

@@ -108,6 +108,12 @@ class CommandsMockTest extends CommandFixture {
         assertThat(kubectl.run("approve", "shop", "0a1b2c3d4e", "--yes").exitCode())
                 .isZero();
         assertThat(annotation("redtier.io/approve")).isEqualTo("0a1b2c3d4e");
+        assertThat(kubectl.run("approve", "shop", "0a1b2c3d4e", "--yes", "--timeout=1s"))
+                .isEqualTo(
+                        new Result(
+                                5,
+                                "",
+                                "error: the step is approved, but still pending; see: kubectl redtier status shop -n default\n"));
     }
 
     @Test

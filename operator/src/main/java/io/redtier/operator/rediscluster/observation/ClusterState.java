@@ -4,6 +4,7 @@ import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.WriteRejection;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.Shard;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
@@ -31,6 +32,9 @@ public record ClusterState(
         Optional<String> failure,
         Optional<BlockingError> barrier,
         KubernetesFaults faults) {
+
+    /** Reason of the condition Ready while a primary answers writes with an error. */
+    public static final String WRITES_REJECTED = "WritesRejected";
 
     /** Creates the state of a RedisCluster whose claims and Kubernetes nodes have no fault. */
     public ClusterState(
@@ -80,6 +84,9 @@ public record ClusterState(
     public List<NodeView> limited() {
         return nodes().stream()
                 .filter(node -> node.isUp() && node.issue().isPresent())
+                // A switchover leaves min-replicas-to-write on the former primary, which clients no longer use.
+                .filter(node -> !WriteRejection.lacksReplicas(node)
+                        || observation.undisputed().contains(node))
                 .toList();
     }
 
@@ -102,7 +109,37 @@ public record ClusterState(
 
     /** Whether clients can write now, by the way that the binding Secret names. */
     public boolean takesWrites() {
-        return serves() && barrier.isEmpty();
+        return serves() && whyWritesFail().isEmpty();
+    }
+
+    /** Returns why writes fail even if the pods of all primaries are ready; empty if nothing prevents them. */
+    public Optional<BlockingError> whyWritesFail() {
+        return barrier.or(faults::wrongSelector).or(this::rejection).or(this::clusterDown);
+    }
+
+    /** The readiness probe notices some of these issues much later, and others never. */
+    private Optional<BlockingError> rejection() {
+        Set<String> primaries = observation.primaries();
+        List<String> rejecting = limited().stream()
+                .filter(node -> primaries.contains(node.pod()) && WriteRejection.rejectsWrites(node))
+                .map(node -> node.pod() + " " + node.issue().orElseThrow().message())
+                .toList();
+        return rejecting.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BlockingError(WRITES_REJECTED, String.join("; ", rejecting)));
+    }
+
+    private Optional<BlockingError> clusterDown() {
+        List<String> down = servingShards().stream()
+                .filter(shard -> !shard.primary().stateOk())
+                .map(shard -> shard.primary().pod())
+                .toList();
+        return down.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BlockingError(
+                        "SlotsUnserved",
+                        "these primaries answer CLUSTERDOWN, because they cannot reach enough of the other primaries: "
+                                + String.join(", ", down)));
     }
 
     /** Whether the primary, or all primaries, of the cluster are ready. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -9,10 +10,12 @@ import java.util.Optional;
  *
  * @param deletedClaims the PersistentVolumeClaims that are being deleted, with the remedy
  * @param unreadyNodes one sentence for each Kubernetes node that is NotReady and has pods of the RedisCluster
+ * @param wrongSelector why the Service for writes does not select the primary
  */
-public record KubernetesFaults(Optional<Problem> deletedClaims, List<String> unreadyNodes) {
+public record KubernetesFaults(
+        Optional<Problem> deletedClaims, List<String> unreadyNodes, Optional<BlockingError> wrongSelector) {
 
-    public static final KubernetesFaults NONE = new KubernetesFaults(Optional.empty(), List.of());
+    public static final KubernetesFaults NONE = new KubernetesFaults(Optional.empty(), List.of(), Optional.empty());
 
     public KubernetesFaults {
         unreadyNodes = List.copyOf(unreadyNodes);

@@ -15,7 +15,7 @@ public record FailoverRequest(String pod) {
     /** On a RedisCluster: {@code <pod>/$(date +%s)}. */
     public static final String ANNOTATION = "redtier.io/failover";
 
-    /** Seconds. After that the pod may be a primary again: nobody removes the annotation. */
+    /** Seconds after which a request that could not be fulfilled expires. */
     private static final long VALID = 300;
 
     private static final Pattern VALUE = Pattern.compile("([a-z0-9-]+)/([0-9]{1,10})");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the five conditions of a RedisCluster from its observed state. Pure. */
 public final class ClusterConditions {
@@ -60,9 +61,9 @@ public final class ClusterConditions {
     }
 
     static StatusCondition ready(RedisCluster cluster, ClusterState found, RedisClusterStatus before) {
-        if (found.barrier().isPresent() && (found.isHealthy() || found.serves() && !isForming(before))) {
-            return isFalse(
-                    READY, found.barrier().get().reason(), found.barrier().get().message());
+        Optional<BlockingError> failing = found.whyWritesFail();
+        if (failing.isPresent() && (found.isHealthy() || found.serves() && !isForming(before))) {
+            return isFalse(READY, failing.get().reason(), failing.get().message());
         }
         if (found.isHealthy()) {
             return isTrue(READY, "Serving", found.whoServes() + ", all nodes are serving");
@@ -118,8 +119,9 @@ public final class ClusterConditions {
             return isTrue(
                     DEGRADED,
                     first.reason(),
-                    found.plan().problems().stream()
-                            .map(problem -> withApprovals(problem, cluster))
+                    Stream.concat(
+                                    found.faults().unreadyNodes().stream(),
+                                    found.plan().problems().stream().map(problem -> withApprovals(problem, cluster)))
                             .collect(Collectors.joining("; ")));
         }
         if (!found.limited().isEmpty()) {
@@ -136,6 +138,7 @@ public final class ClusterConditions {
                     : isFalse(DEGRADED, "ScalingIn", String.join("; ", found.shortcomings()));
         }
         boolean isPlanned = found.rollingOut()
+                && found.faults().unreadyNodes().isEmpty()
                 && found.rollout().rollingUpdate().troubles().isEmpty()
                 && found.observation().quorum().problem().isEmpty();
         return found.isHealthy() || isForming(before) || isPlanned
@@ -279,7 +282,8 @@ public final class ClusterConditions {
     }
 
     private static String missing(RedisCluster cluster, ClusterState found) {
-        List<String> all = new ArrayList<>(limits(found));
+        List<String> all = new ArrayList<>(found.faults().unreadyNodes());
+        all.addAll(limits(found));
         found.error().ifPresent(error -> all.add(error.message()));
         List<String> troubles = found.rollout().rollingUpdate().troubles();
         // Pods that only take their time to start call for nobody's leave.

@@ -29,6 +29,7 @@ import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.plan.Step.Promote;
 import io.redtier.operator.rediscluster.plan.Step.Reset;
 import io.redtier.operator.rediscluster.plan.Switchover;
+import io.redtier.operator.rediscluster.plan.WriteRejection;
 import io.redtier.operator.rediscluster.resources.NetworkIsolation;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.rediscluster.rollout.SoleCopies;
@@ -75,6 +76,8 @@ public class ClusterEvents {
         for (NewEvent event : between(cluster.getStatus(), now, done)) {
             if (event.warning()) {
                 recorder.warning(cluster, event.reason(), event.message());
+            } else if (event.reason().equals("PrimaryChanged")) {
+                recorder.transition(cluster, event.reason(), event.message());
             } else {
                 recorder.normal(cluster, event.reason(), event.message());
             }
@@ -187,6 +190,7 @@ public class ClusterEvents {
                         "MaxClientsReached",
                         "DiskWritesFailing",
                         "MemoryFull",
+                        WriteRejection.TOO_FEW_REPLICAS,
                         "RedundancyLost"),
                 all);
         return all;

@@ -16,6 +16,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.SwitchoverRequests;
 import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -87,6 +88,8 @@ final class StatusBuilder {
         } else {
             fill(status, found.observation().isReadOnlyCopy() ? found.plan().primary() : primary, found);
         }
+        status.setLastFailoverRequest(
+                SwitchoverRequests.fulfilled(cluster, found, now).orElse(null));
         status.setSelector(selector(cluster));
         status.setEndpoints(endpoints(cluster));
         status.setBinding(binding(cluster));
@@ -112,7 +115,7 @@ final class StatusBuilder {
     /** The present status, but nobody takes writes; empty if it says so already. */
     static Optional<RedisClusterStatus> unavailable(RedisCluster cluster, ClusterState found, Instant now) {
         return Optional.ofNullable(cluster.getStatus())
-                .filter(before -> !found.serves() && isReady(before))
+                .filter(before -> !found.takesWrites() && isReady(before))
                 .map(before ->
                         notReady(before, Phase.Unavailable, ClusterConditions.ready(cluster, found, before), now));
     }
@@ -154,7 +157,7 @@ final class StatusBuilder {
             return Phase.Paused;
         }
         boolean forming = ClusterConditions.isForming(before);
-        if (found.barrier().isPresent() && (found.isHealthy() || found.serves() && !forming)) {
+        if (found.whyWritesFail().isPresent() && (found.isHealthy() || found.serves() && !forming)) {
             return Phase.Unavailable;
         }
         if (found.isHealthy() && found.faults().deletedClaims().isPresent()) {

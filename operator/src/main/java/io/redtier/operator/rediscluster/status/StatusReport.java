@@ -5,7 +5,9 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.backup.BackupSchedule;
+import io.redtier.operator.leaderelection.LeaseName;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.observation.ClusterState;
@@ -36,9 +38,16 @@ public class StatusReport {
     private final TopologyMetrics topology;
     private final LatestUsage usage;
     private final Clock clock;
+    private final String lease;
 
     public StatusReport(
-            ClusterEvents events, ClusterMetrics metrics, TopologyMetrics topology, LatestUsage usage, Clock clock) {
+            ClusterEvents events,
+            ClusterMetrics metrics,
+            TopologyMetrics topology,
+            LatestUsage usage,
+            Clock clock,
+            OperatorConfig config) {
+        this.lease = LeaseName.of(config);
         this.events = events;
         this.metrics = metrics;
         this.topology = topology;
@@ -105,6 +114,7 @@ public class StatusReport {
                 .toList();
         RedisClusterStatus status = StatusBuilder.assemble(cluster, found, conditions, more.doubts(), clock.instant());
         status.setUsage(used.status());
+        status.setOperatorLease(lease);
         if (more.bound()) {
             status.getBinding().setPasswordRotatedAt(more.passwordRotatedAt());
         } else {

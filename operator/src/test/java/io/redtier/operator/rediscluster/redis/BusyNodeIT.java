@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -102,6 +103,20 @@ class BusyNodeIT {
         } finally {
             clients.forEach(Jedis::close);
             other.stop();
+        }
+    }
+
+    @Test
+    void reportsAPrimaryThatAnswersNoReplicas() {
+        try (Jedis person = connections.redis(pods.ip(NODE), credentials)) {
+            person.replicaofNoOne();
+            person.configSet("min-replicas-to-write", "1");
+            assertThatThrownBy(() -> person.set("key", "value")).hasMessageStartingWith("NOREPLICAS");
+            assertThat(reason(look(observer))).isEqualTo("TooFewReplicas");
+
+            person.configSet("min-replicas-max-lag", "0");
+            assertThat(person.set("key", "value")).isEqualTo("OK");
+            assertThat(look(observer).issue()).isEmpty();
         }
     }
 

@@ -22,6 +22,7 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.SwitchoverRequests;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
@@ -39,6 +40,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of one RedisCluster as its status and its Events tell it. */
 class StatusBuilderTest {
@@ -262,6 +265,39 @@ class StatusBuilderTest {
         NodeIssue script = new NodeIssue("ScriptRunning", "is blocked by a script");
         RedisClusterStatus silent = look(List.of(with(script, silent(0)), stopped(1), stopped(2)), "", Set.of());
         assertThat(message(silent, "Ready")).contains("shop-0 is blocked by a script");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DiskWritesFailing", "MemoryFull", "TooFewReplicas"})
+    void aPrimaryThatRejectsWritesIsNotReadyWhileItsPodStillIs(String reason) {
+        NodeIssue issue = new NodeIssue(reason, "rejects writes");
+        look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
+        assertThat(ready(look(
+                        List.of(primary(0), with(issue, replica(1, 0, 100)), replica(2, 0, 100)), "10.0.0.0", ALL)))
+                .isEqualTo("True Serving");
+
+        RedisClusterStatus status =
+                look(List.of(with(issue, primary(0)), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
+
+        assertThat(ready(status)).isEqualTo("False WritesRejected");
+        assertThat(message(status, "Ready")).isEqualTo("shop-0 rejects writes");
+        assertThat(status.getPhase()).isEqualTo(Phase.Unavailable);
+    }
+
+    @Test
+    void aFulfilledSwitchoverRequestDoesNotFireAgain() {
+        List<NodeView> first = List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100));
+        cluster.getMetadata().setAnnotations(Map.of("redtier.io/failover", "shop-0/" + NOW.getEpochSecond()));
+        look(first, "10.0.0.0", ALL);
+        look(List.of(silent(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
+        assertThat(SwitchoverRequests.pending(cluster, NOW)).isPresent();
+
+        look(List.of(replica(0, 1, 100), primary(1), replica(2, 1, 100)), "10.0.0.1", ALL);
+        look(first, "10.0.0.0", ALL);
+        assertThat(SwitchoverRequests.pending(cluster, NOW)).isEmpty();
+
+        cluster.getMetadata().setAnnotations(Map.of("redtier.io/failover", "shop-0/" + (NOW.getEpochSecond() + 1)));
+        assertThat(SwitchoverRequests.pending(cluster, NOW)).isPresent();
     }
 
     /** Looks, and keeps the status for the next look. */

@@ -1,0 +1,41 @@
+package io.redtier.operator.rediscluster.redis;
+
+import io.redtier.operator.rediscluster.plan.NodeIssue;
+import io.redtier.operator.rediscluster.plan.NodeView.Role;
+import io.redtier.operator.rediscluster.plan.WriteRejection;
+import java.util.Optional;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.Response;
+
+/** Detects a primary that answers writes with NOREPLICAS. PING succeeds on such a primary, so it stays ready. */
+final class ReplicaRequirement {
+
+    private static final String DIRECTIVE = "min-replicas-to-write";
+
+    /** INFO has this field only while the requirement is in effect, and does not report the required number. */
+    private static final String GOOD_REPLICAS = "min_slaves_good_slaves";
+
+    private ReplicaRequirement() {}
+
+    /** Returns the issue if the requirement is not met. Costs a round trip only on a primary with a requirement. */
+    static Optional<NodeIssue> check(Info info, Pipeline pipeline) {
+        if (info.text(GOOD_REPLICAS).isEmpty()
+                || info.isLoading()
+                || info.data().role() != Role.PRIMARY) {
+            return Optional.empty();
+        }
+        Response<Object> reply = pipeline.sendCommand(Command.CONFIG, "GET", DIRECTIVE);
+        pipeline.sync();
+        long required =
+                Long.parseLong(ObservedNodeConfig.directives(reply.get()).getOrDefault(DIRECTIVE, "0"));
+        long good = info.number(GOOD_REPLICAS);
+        return good >= required
+                ? Optional.empty()
+                : Optional.of(new NodeIssue(
+                        WriteRejection.TOO_FEW_REPLICAS,
+                        "rejects writes (NOREPLICAS): " + DIRECTIVE + " is " + required + ", and " + good
+                                + " replicas are connected. Restore the replicas, or lower the directive if"
+                                + " spec.config sets it"));
+    }
+}

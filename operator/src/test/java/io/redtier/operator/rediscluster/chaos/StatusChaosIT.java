@@ -1,0 +1,88 @@
+package io.redtier.operator.rediscluster.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redtier.operator.rediscluster.ClusterUnderTest;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The status and the Events tell what clients experience. */
+@ExtendWith(Arena.Provider.class)
+@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+class StatusChaosIT {
+
+    private final Arena arena;
+
+    StatusChaosIT(Arena arena) {
+        this.arena = arena;
+    }
+
+    @Test
+    void isNotReadyWhileWritesFailOnAReadyPod() {
+        try (ClusterUnderTest shop = arena.shop("rejected", Mode.Standalone, Mode.Standalone.inMemory())) {
+            shop.awaitHealthy();
+            assertThat(shop.status().getOperatorLease()).isNotEmpty();
+
+            shop.apply(Mode.Standalone.inMemory() + "config: {min-replicas-to-write: \"1\"}\n");
+            shop.awaitCondition("Ready", "False", "WritesRejected");
+            shop.apply(Mode.Standalone.inMemory());
+            shop.awaitHealthy();
+
+            select(shop, "\"other\"");
+            shop.awaitCondition("Ready", "False", "NoEndpoint");
+            select(shop, "null");
+            shop.awaitHealthy();
+        }
+    }
+
+    @Test
+    void countsRepeatedFailoversAndNamesALostKubernetesNode() {
+        try (ClusterUnderTest shop = arena.shop("repeated", Mode.Sentinel, Mode.Sentinel.inMemory(-1))) {
+            for (int i = 0; i < 3; i++) {
+                shop.awaitHealthy();
+                String request =
+                        shop.status().getCurrentPrimary() + "/" + Instant.now().getEpochSecond();
+                shop.annotate("redtier.io/failover", request);
+                await("the switchover")
+                        .atMost(ClusterUnderTest.PATIENCE)
+                        .until(() -> request.equals(shop.status().getLastFailoverRequest()));
+            }
+            await("three PrimaryChanged Events")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> primaryChanges(shop) >= 3);
+
+            String node = shop.pods("redis").get(0).getSpec().getNodeName();
+            arena.faults().loseNode(node);
+            try {
+                await("the status names the Kubernetes node")
+                        .atMost(ClusterUnderTest.PATIENCE)
+                        .untilAsserted(() -> assertThat(
+                                        shop.condition("Degraded").orElseThrow().getMessage())
+                                .contains("Kubernetes node " + node + " is NotReady"));
+            } finally {
+                arena.faults().recoverNode(node);
+            }
+        }
+    }
+
+    private static int primaryChanges(ClusterUnderTest shop) {
+        return shop.client().v1().events().inNamespace(shop.namespace()).list().getItems().stream()
+                .filter(event -> "PrimaryChanged".equals(event.getReason()))
+                .mapToInt(Event::getCount)
+                .sum();
+    }
+
+    private static void select(ClusterUnderTest shop, String value) {
+        shop.client()
+                .services()
+                .inNamespace(shop.namespace())
+                .withName("shop")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"selector\": {\"track\": " + value + "}}}");
+    }
+}
