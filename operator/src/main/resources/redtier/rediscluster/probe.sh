@@ -14,6 +14,7 @@
 set -eu
 . "${0%/*}/common.sh"
 . "${0%/*}/connection.sh"
+. "${0%/*}/aof-holes.sh"
 
 component=$2
 infrequent=${3:-}
@@ -170,7 +171,10 @@ case $state in
     ;;
 esac
 case $state in
-  *PONG*) ;;
+  *PONG*)
+    [ ! -e "$run/loading" ] || rm -f "$run/loading" || true # see damaged-files.sh
+    [ "$attempt" -gt 1 ] || rewrite_aof_with_hole >/dev/null 2>&1 || true
+    ;;
   *)
     unready "$state" "PING at $POD_IP:$port says: $(echo "${state:-nothing}" | head -n 1)"
     ;;

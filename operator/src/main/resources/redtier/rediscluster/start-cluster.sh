@@ -19,6 +19,7 @@ umask 077
 . "$(dirname "$0")/common.sh"
 . "$config/start.env" # SHARDS, PEERS, GATE_SECONDS, PERSISTENT, MAXMEMORY_PERCENT
 . "$(dirname "$0")/volume.sh"
+. "$(dirname "$0")/damaged-files.sh"
 . "$(dirname "$0")/snapshot.sh"
 . "$(dirname "$0")/placeholders.sh" # sets $nodes
 
@@ -98,6 +99,34 @@ has_place() {
   [ -s "$nodes" ] && awk '$3 ~ /myself/ && ($3 ~ /slave/ || NF > 8) { found = 1 } END { exit !found }' "$nodes"
 }
 
+# Whether another Redis node is the primary of this node's shard: it knows this node, and owns the first slot that the shard had.
+# The shard's earlier primary must not own other slots, because then the slot has merely been migrated.
+has_other_primary() {
+  set -- $(awk '$3 ~ /myself/ { self = $1; primary = $3 ~ /slave/ ? $4 : $1 } { slot[$1] = $9 }
+    END { if (slot[primary] ~ /^[0-9]/) print self, primary, slot[primary] + 0 }' "$nodes")
+  [ $# -eq 3 ] || return 1
+  for peer in $PEERS; do
+    cli "$peer" 6379 CLUSTER NODES | tr -d '\r' | awk -v self="$1" -v earlier="$2" -v slot="$3" '
+      $1 == self { known = 1 }
+      $1 == earlier && $3 !~ /myself/ && NF > 8 { migrated = 1 }
+      $1 != self && $3 ~ /myself/ && $3 ~ /master/ {
+        for (i = 9; i <= NF; i++) if ($i ~ /^[0-9]/ && (n = split($i, range, "-")) && range[1] <= slot + 0 && slot + 0 <= range[n]) owns = 1
+      }
+      END { if (known && owns && !migrated) print "yes" }' &
+  done | grep -q yes
+}
+
+handle_damaged_files() {
+  if ! has_place; then
+    move_files_aside earlier
+    log "Redis cannot load the files on this volume, which belong to no shard; they are kept as $aside*"
+  elif has_other_primary; then
+    replace_damaged_files
+  else
+    keep_damaged_files
+  fi
+}
+
 # The key of this node's shard, where it has a place: Redis writes it down with its data when the operator gives it one
 # (CONFIG REWRITE), and did so in $run before it had keys.
 last_key() {
@@ -152,6 +181,7 @@ served=no
 if ls "$data/$CLUSTER_UID".*.conf >/dev/null 2>&1; then served=yes; fi
 protect_earlier_data
 open_volume
+find_damage
 forget_addresses
 rm -f "$run/waiting" # of an earlier start; probes would take this node for alive for ever
 id=$(owner_id || true)
@@ -162,6 +192,7 @@ if [ -n "$id" ] && [ $(echo "$PEERS" | wc -w) -gt "$SHARDS" ]; then
     rm -f "$nodes"
   fi
 fi
+if [ -n "$damage" ]; then handle_damaged_files; fi
 
 follow_source
 key=${relay_key:-$(last_key)}
@@ -178,6 +209,7 @@ else # the disk is full, which is no reason not to serve what is on it
   configuration > "$conf"
 fi
 if [ -n "$persistence" ]; then leave_aof & fi
+if has_replaced_files; then delete_replaced_files & fi
 if [ "$restored" = yes ]; then leave_backup & fi
 : > "$run/certificate" # see probe.sh
 exec redis-server "$conf"

@@ -15,6 +15,7 @@ umask 077
 . "$(dirname "$0")/common.sh"
 . "$config/start.env" # REPLICAS, SENTINELS, GATE_SECONDS, MAXMEMORY_PERCENT, FORMED, FOLLOWING
 . "$(dirname "$0")/volume.sh"
+. "$(dirname "$0")/damaged-files.sh"
 . "$(dirname "$0")/snapshot.sh"
 
 parking="127.0.0.1 1"
@@ -66,11 +67,15 @@ if [ -s "$data/nodes.conf" ]; then
 fi
 served=$FORMED
 open_volume
+find_damage
 follow=""
 if [ "$REPLICAS" -gt 0 ] || [ "${FOLLOWING:-}" = yes ]; then
   wait_for_failover
   follow=$(to_follow)
   log "starts as a replica of $follow"
+fi
+if [ -n "$damage" ]; then
+  if [ -n "$follow" ] && [ "$follow" != "$parking" ]; then replace_damaged_files; else keep_damaged_files; fi
 fi
 
 {
@@ -88,6 +93,7 @@ fi
 
 if [ "$follow" = "$parking" ]; then leave_parking & fi
 if [ -n "$persistence" ]; then leave_aof & fi
+if has_replaced_files; then delete_replaced_files & fi
 if [ "$restored" = yes ]; then leave_backup & fi
 : > "$run/certificate" # see probe.sh
 exec redis-server "$conf"

@@ -40,12 +40,19 @@ public class TopologyObserver {
     private final ParallelCalls parallelCalls = new ParallelCalls("redis-observer");
     private final NodeLiveness signs;
     private final FullNodes fullNodes;
+    private final AofRewrites aofRewrites;
 
     public TopologyObserver(ClusterMemory memory, Connections connections, Clock clock) {
         this.connections = connections;
         this.fullNodes = new FullNodes(memory);
+        this.aofRewrites = new AofRewrites(memory, connections, clock);
         this.standing = connections.standing();
         this.signs = new NodeLiveness(memory, clock);
+    }
+
+    /** Returns the rewrites of append-only files that follow from these observations. */
+    public AofRewrites aofRewrites() {
+        return aofRewrites;
     }
 
     /** Closes the cached connections to the pods of a deleted RedisCluster. */
@@ -73,6 +80,7 @@ public class TopologyObserver {
                 credentials.clusterUid(),
                 Stream.concat(nodes.stream(), sentinels.stream()).toList());
         fullNodes.keepOnly(credentials.clusterUid(), uids(nodes));
+        aofRewrites.keepOnly(credentials.clusterUid(), uids(nodes));
         if (nodes.size() == 1 && sentinels.isEmpty()) {
             // Another thread would only add two context switches.
             return new ClusterView(
@@ -99,6 +107,7 @@ public class TopologyObserver {
     public ShardsView observeShards(ClusterCredentials credentials, List<PodRef> nodes, ObservedNodeConfig readings) {
         standing.keepOnly(credentials.clusterUid(), nodes);
         fullNodes.keepOnly(credentials.clusterUid(), uids(nodes));
+        aofRewrites.keepOnly(credentials.clusterUid(), uids(nodes));
         return new ShardsView(signs.check(
                 credentials.clusterUid(), parallelCalls.ask(nodes, pod -> shardNode(pod, credentials, readings))));
     }
@@ -123,7 +132,7 @@ public class TopologyObserver {
             return says.info().isLoading()
                     ? silent(pod, State.LOADING)
                     : new ShardNode(
-                            view(pod, State.UP, says.info().data(), says.issue()),
+                            up(pod, credentials, says.info(), says.issue()),
                             pod.machine(),
                             pod.zone(),
                             pod.shardLabel(),
@@ -179,13 +188,17 @@ public class TopologyObserver {
             }
             return says.info().isLoading()
                     ? view(pod, State.LOADING, Data.NONE)
-                    : view(pod, State.UP, says.info().data(), says.issue());
+                    : up(pod, credentials, says.info(), says.issue());
         } catch (JedisAccessControlException e) {
             return view(pod, State.FOREIGN, Data.NONE);
         } catch (JedisException e) {
             LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
             return view(pod, silence(e), Data.NONE, NodeIssues.of(e));
         }
+    }
+
+    private NodeView up(PodRef pod, ClusterCredentials credentials, Info info, Optional<NodeIssue> issue) {
+        return aofRewrites.observe(credentials.clusterUid(), view(pod, State.UP, info.data(), issue), info);
     }
 
     private static NodeView view(PodRef pod, State state, Data data) {

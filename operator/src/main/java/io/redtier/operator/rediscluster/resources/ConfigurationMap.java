@@ -37,6 +37,8 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
     public static final List<String> SCRIPTS = List.of(
             "common.sh",
             "volume.sh",
+            "damaged-files.sh",
+            "aof-holes.sh",
             "snapshot.sh",
             "placeholders.sh",
             "verify-backup.sh",
@@ -104,7 +106,15 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                         ? "STORE=" + ClusterNames.host(cluster, ClusterNames.restore(cluster)) + "\n"
                         : "")
                 + (Following.isFollowing(cluster) ? "FOLLOWING=yes\n" : "")
+                + repair(cluster)
                 + peers(cluster, dataPods);
+    }
+
+    /** Returns the variables of damaged-files.sh. The shell runs them, so only a well-formed approval is passed on. */
+    private static String repair(RedisCluster cluster) {
+        String approved = ClusterSpec.approved(cluster);
+        return "NAMESPACE=" + cluster.getMetadata().getNamespace() + "\n"
+                + (approved.matches("[0-9a-f]{16}") ? "APPROVED_REPAIR=" + approved + "\n" : "");
     }
 
     private static String peers(RedisCluster cluster, int dataPods) {

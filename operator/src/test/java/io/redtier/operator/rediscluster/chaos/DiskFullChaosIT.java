@@ -1,7 +1,11 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
@@ -14,7 +18,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * A primary that can't write to its disk refuses writes. Sentinels take that for a failure and promote a replica; in the other
- * modes writes are refused until there is space again.
+ * modes writes are refused until there is space again. The pod then restarts, and must be able to load its append-only file.
  */
 @ExtendWith(Arena.Provider.class)
 class DiskFullChaosIT {
@@ -38,6 +42,7 @@ class DiskFullChaosIT {
             Trial.run(shop, mode, Fault.DiskFull, () -> {
                 NodeStatus primary = Mode.primary(shop);
                 String claim = "data-" + primary.getPod();
+                rewriteAppendOnlyFile(shop, primary);
                 arena.faults().fillDisk(shop.namespace(), claim);
                 try {
                     await("the primary refuses writes")
@@ -56,8 +61,40 @@ class DiskFullChaosIT {
                 } finally {
                     arena.faults().freeDisk(shop.namespace(), claim);
                 }
+                restartWhenReady(shop, primary.getPod());
             });
         }
+    }
+
+    /** Only a file that a rewrite has opened gets a hole. */
+    private static void rewriteAppendOnlyFile(ClusterUnderTest shop, NodeStatus node) {
+        try (Jedis jedis = shop.connectTo(node)) {
+            jedis.bgrewriteaof();
+            await("the rewrite has finished")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> jedis.info("persistence").contains("aof_rewrite_in_progress:0"));
+        }
+    }
+
+    /** Ready promises that the pod starts from its own volume, without a failed start. */
+    private static void restartWhenReady(ClusterUnderTest shop, String name) {
+        shop.awaitHealthy();
+        PodResource pod = shop.client().pods().inNamespace(shop.namespace()).withName(name);
+        String uid = pod.get().getMetadata().getUid();
+        pod.delete();
+        Pod restarted = await("the new pod is ready or has crashed")
+                .atMost(ClusterUnderTest.PATIENCE)
+                .until(
+                        pod::get,
+                        now -> now != null
+                                && !now.getMetadata().getUid().equals(uid)
+                                && (Readiness.isPodReady(now) || hasCrashed(now)));
+        assertThat(hasCrashed(restarted)).as("%s", restarted.getStatus()).isFalse();
+    }
+
+    private static boolean hasCrashed(Pod pod) {
+        return pod.getStatus() != null
+                && pod.getStatus().getContainerStatuses().stream().anyMatch(status -> status.getRestartCount() > 0);
     }
 
     /** As PING does then, too. */

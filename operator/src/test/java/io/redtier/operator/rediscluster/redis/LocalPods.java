@@ -117,8 +117,9 @@ public final class LocalPods implements AutoCloseable {
         String script = name.contains("-sentinel-")
                 ? "start-sentinel.sh"
                 : ClusterSpec.isSharded(cluster) ? "start-cluster.sh" : "start-redis.sh";
+        // Without the signal, a write beyond limitFileSize returns an error.
         ProcessBuilder builder = new ProcessBuilder(
-                        "/bin/sh", directory.resolve("config/" + script).toString())
+                        "/bin/sh", "-c", "trap '' XFSZ; exec /bin/sh \"$0\"", directory.resolve("config/" + script).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment(name, uid, ip));
@@ -201,6 +202,15 @@ public final class LocalPods implements AutoCloseable {
 
     public String ip(String name) {
         return pods.get(name).ip();
+    }
+
+    /** Makes writes of the pod's Redis fall short at this file size, as on a full volume. */
+    void limitFileSize(String name, String bytes) throws IOException, InterruptedException {
+        String pid = String.valueOf(pods.get(name).process().pid());
+        int exit = new ProcessBuilder("prlimit", "--pid", pid, "--fsize=" + bytes + ":").start().waitFor();
+        if (exit != 0) {
+            throw new IOException("prlimit exited with " + exit);
+        }
     }
 
     /** Sends the container's process a signal by its name, STOP or CONT for example. */
@@ -297,7 +307,8 @@ public final class LocalPods implements AutoCloseable {
         return refs;
     }
 
-    private void tellAddresses() throws IOException {
+    /** Writes start.env again, from the RedisCluster and the addresses of the pods. */
+    void tellAddresses() throws IOException {
         String text = ConfigurationMap.desired(cluster, ClusterSpec.dataPods(cluster), NodeConfig.initial(cluster))
                 .getData()
                 .get("start.env");

@@ -1,0 +1,87 @@
+package io.redtier.operator.rediscluster.redis;
+
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.operator.rediscluster.sentinel.Planner;
+import io.redtier.operator.rediscluster.sentinel.TopologyHealth;
+import io.redtier.operator.rediscluster.sentinel.TopologySpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Real Redis nodes and sentinels, and the planner and the executor that work on them, without Kubernetes. */
+final class LocalSentinels implements AutoCloseable {
+
+    static final List<String> SENTINELS = List.of("shop-sentinel-0", "shop-sentinel-1", "shop-sentinel-2");
+
+    final LocalPods pods;
+    private final TopologySpec spec;
+    private final ClusterCredentials credentials;
+    private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
+    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
+    private final StepExecutor executor = new StepExecutor(connections);
+    private String primary = "";
+
+    /** Starts the pods; {@link #untilHealthy} forms the RedisCluster. */
+    LocalSentinels(Path directory, RedisCluster cluster) throws IOException {
+        spec = ClusterSpec.topology(cluster);
+        boolean secured = ClusterSpec.hasPassword(cluster);
+        credentials = new ClusterCredentials(
+                "shop",
+                cluster.getMetadata().getUid(),
+                "shop",
+                Optional.of(LocalPods.PASSWORD).filter(password -> secured),
+                Optional.of(LocalPods.USERS.internal()).filter(users -> secured));
+        pods = new LocalPods(directory, cluster);
+        SENTINELS.forEach(pods::start);
+        IntStream.range(0, spec.dataPods()).forEach(i -> pods.start("shop-" + i));
+    }
+
+    /** Reconciles until the topology lacks nothing, and returns the name of the primary's pod. */
+    String untilHealthy() {
+        await("every Redis node and sentinel has its role")
+                .atMost(Duration.ofSeconds(90))
+                .pollInterval(Duration.ofMillis(300))
+                .ignoreExceptionsInstanceOf(JedisException.class)
+                .until(() -> {
+                    ClusterView view = observe();
+                    Plan plan = Planner.plan(view, spec);
+                    plan.steps().stream()
+                            .filter(step -> !(step instanceof LabelRole))
+                            .forEach(step -> executor.execute(step, credentials));
+                    plan.primary().ifPresent(node -> primary = node.pod());
+                    return TopologyHealth.shortcomings(view, spec, plan.primary())
+                            .isEmpty();
+                });
+        return primary;
+    }
+
+    /** Queries all pods, as the operator does. */
+    ClusterView observe() {
+        return observer.observe(
+                credentials, pods.refs(false), pods.refs(true), primary, "", new ObservedNodeConfig(List.of(), false));
+    }
+
+    Jedis open(String pod) {
+        return connections.redis(pods.ip(pod), credentials);
+    }
+
+    @Override
+    public void close() {
+        observer.stop();
+        pods.close();
+    }
+}
