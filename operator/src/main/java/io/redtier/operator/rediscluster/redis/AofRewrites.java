@@ -70,7 +70,14 @@ public final class AofRewrites {
                 .compute(node.uid(), (uid, before) -> (before == null ? Tracked.NEW : before).after(info))
                 .damage()
                 .stage();
-        return stage == Stage.INTACT ? node : unsaved(node);
+        return stage == Stage.INTACT ? node : unsaved(node, node.issue().or(() -> Optional.of(ISSUE)));
+    }
+
+    /** Returns the view of a Redis node that does not answer. If its process still runs, the last known state applies. */
+    NodeView recall(String clusterUid, NodeView node) {
+        Stage stage =
+                pods(clusterUid).getOrDefault(node.uid(), Tracked.NEW).damage().stage();
+        return stage == Stage.INTACT || node.state() != NodeView.State.UNREACHABLE ? node : unsaved(node, node.issue());
     }
 
     /** Forgets all other pods of a RedisCluster. */
@@ -94,10 +101,17 @@ public final class AofRewrites {
 
     private void start(NodeView node, ClusterCredentials credentials) {
         try {
-            connections.standing().ask(node.uid(), credentials, () -> connections.redis(node.ip(), credentials), jedis -> rewrite(jedis, node, credentials));
+            connections
+                    .standing()
+                    .ask(
+                            node.uid(),
+                            credentials,
+                            () -> connections.redis(node.ip(), credentials),
+                            jedis -> rewrite(jedis, node, credentials));
             LOG.infof("Rewriting the append-only file of %s after a write error", node.pod());
         } catch (JedisException e) {
-            LOG.warnf("Rewriting the append-only file of %s failed and will be retried: %s", node.pod(), e.getMessage());
+            LOG.warnf(
+                    "Rewriting the append-only file of %s failed and will be retried: %s", node.pod(), e.getMessage());
         }
     }
 
@@ -110,7 +124,7 @@ public final class AofRewrites {
         return byPodUid.computeIfAbsent(clusterUid, uid -> new ConcurrentHashMap<>());
     }
 
-    private static NodeView unsaved(NodeView node) {
+    private static NodeView unsaved(NodeView node, Optional<NodeIssue> issue) {
         return new NodeView(
                 node.pod(),
                 node.ordinal(),
@@ -120,7 +134,7 @@ public final class AofRewrites {
                 node.terminating(),
                 node.roleLabel(),
                 unsaved(node.data()),
-                node.issue().or(() -> Optional.of(ISSUE)));
+                issue);
     }
 
     private static Data unsaved(Data data) {

@@ -147,7 +147,7 @@ public class TopologyObserver {
             return silent(pod, State.FOREIGN);
         } catch (JedisException e) {
             LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
-            return silent(pod, silence(e), NodeIssues.of(e));
+            return ShardNode.silent(unanswered(pod, credentials, e), pod.machine(), pod.zone(), pod.shardLabel());
         }
     }
 
@@ -166,11 +166,7 @@ public class TopologyObserver {
     }
 
     private static ShardNode silent(PodRef pod, State state) {
-        return silent(pod, state, Optional.empty());
-    }
-
-    private static ShardNode silent(PodRef pod, State state, Optional<NodeIssue> issue) {
-        return ShardNode.silent(view(pod, state, Data.NONE, issue), pod.machine(), pod.zone(), pod.shardLabel());
+        return ShardNode.silent(view(pod, state, Data.NONE), pod.machine(), pod.zone(), pod.shardLabel());
     }
 
     private NodeView node(PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
@@ -193,8 +189,13 @@ public class TopologyObserver {
             return view(pod, State.FOREIGN, Data.NONE);
         } catch (JedisException e) {
             LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
-            return view(pod, silence(e), Data.NONE, NodeIssues.of(e));
+            return unanswered(pod, credentials, e);
         }
+    }
+
+    private NodeView unanswered(PodRef pod, ClusterCredentials credentials, JedisException failure) {
+        return aofRewrites.recall(
+                credentials.clusterUid(), view(pod, silence(failure), Data.NONE, NodeIssues.of(failure)));
     }
 
     private NodeView up(PodRef pod, ClusterCredentials credentials, Info info, Optional<NodeIssue> issue) {

@@ -70,9 +70,8 @@ class DiskFullChaosIT {
     private static void rewriteAppendOnlyFile(ClusterUnderTest shop, NodeStatus node) {
         try (Jedis jedis = shop.connectTo(node)) {
             jedis.bgrewriteaof();
-            await("the rewrite has finished")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> jedis.info("persistence").contains("aof_rewrite_in_progress:0"));
+            await("the rewrite has finished").atMost(ClusterUnderTest.PATIENCE).until(() -> jedis.info("persistence")
+                    .contains("aof_rewrite_in_progress:0"));
         }
     }
 

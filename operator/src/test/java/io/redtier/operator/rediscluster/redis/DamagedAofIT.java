@@ -35,7 +35,7 @@ class DamagedAofIT {
     private static final String POD = "shop-0";
 
     private final RedisCluster cluster = Specs.standalone();
-    private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
+    private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(3));
     private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
     private final ClusterCredentials credentials = new ClusterCredentials(
             "shop", "c1", "shop", Optional.of(LocalPods.PASSWORD), Optional.of(LocalPods.USERS.internal()));
@@ -68,6 +68,9 @@ class DamagedAofIT {
         NodeView damaged = observe();
         assertThat(damaged.data().unsaved()).isTrue();
         assertThat(damaged.issue().map(NodeIssue::reason)).contains("AofRewritePending");
+        pods.signal(POD, "STOP");
+        assertThat(observe().data().unsaved()).as("while Redis hangs").isTrue();
+        pods.signal(POD, "CONT");
 
         await("the file is rewritten").atMost(PATIENCE).until(() -> {
             NodeView node = observe();
@@ -161,7 +164,8 @@ class DamagedAofIT {
     }
 
     private NodeView observe() {
-        return observer.observe(credentials, pods.refs(false), List.of(), "", "", new ObservedNodeConfig(List.of(), false))
+        return observer.observe(
+                        credentials, pods.refs(false), List.of(), "", "", new ObservedNodeConfig(List.of(), false))
                 .nodes()
                 .get(0);
     }
@@ -175,7 +179,8 @@ class DamagedAofIT {
     private Jedis open() {
         await("Redis has loaded its data")
                 .atMost(PATIENCE)
-                .failFast(() -> assertThat(pods.isRunning(POD)).as(pods.log(POD)).isTrue())
+                .failFast(
+                        () -> assertThat(pods.isRunning(POD)).as(pods.log(POD)).isTrue())
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis jedis = connections.redis(pods.ip(POD), credentials)) {

@@ -119,7 +119,10 @@ public final class LocalPods implements AutoCloseable {
                 : ClusterSpec.isSharded(cluster) ? "start-cluster.sh" : "start-redis.sh";
         // Without the signal, a write beyond limitFileSize returns an error.
         ProcessBuilder builder = new ProcessBuilder(
-                        "/bin/sh", "-c", "trap '' XFSZ; exec /bin/sh \"$0\"", directory.resolve("config/" + script).toString())
+                        "/bin/sh",
+                        "-c",
+                        "trap '' XFSZ; exec /bin/sh \"$0\"",
+                        directory.resolve("config/" + script).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment(name, uid, ip));
@@ -207,7 +210,9 @@ public final class LocalPods implements AutoCloseable {
     /** Makes writes of the pod's Redis fall short at this file size, as on a full volume. */
     void limitFileSize(String name, String bytes) throws IOException, InterruptedException {
         String pid = String.valueOf(pods.get(name).process().pid());
-        int exit = new ProcessBuilder("prlimit", "--pid", pid, "--fsize=" + bytes + ":").start().waitFor();
+        int exit = new ProcessBuilder("prlimit", "--pid", pid, "--fsize=" + bytes + ":")
+                .start()
+                .waitFor();
         if (exit != 0) {
             throw new IOException("prlimit exited with " + exit);
         }
