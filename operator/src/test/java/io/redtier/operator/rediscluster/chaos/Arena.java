@@ -19,6 +19,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 final class Arena implements AutoCloseable {
 
+    /** Pods can be partitioned if the name of their namespace begins with this prefix. */
+    static final String PARTITIONABLE = "partitionable";
+
     /** More than enough for a busy machine to send five heartbeats. */
     private static final Duration NODE_GRACE = Duration.ofSeconds(15);
 
@@ -28,13 +31,14 @@ final class Arena implements AutoCloseable {
     private final EmbeddedCluster kubernetes;
     private final OperatorProcess operator;
 
-    private Arena() {
+    Arena() {
         var settings = EmbeddedCluster.builder()
                 .plainClient()
                 .crds(Path.of("../crds"))
                 .images(Path.of("src/test/resources/images.json"))
                 .nodes(3)
                 .zones("a", "b", "c")
+                .ownNetworks(pod -> pod.getMetadata().getNamespace().startsWith(PARTITIONABLE))
                 .nodeGrace(NODE_GRACE)
                 .crashBackoff(Duration.ofSeconds(1))
                 .volumeRefresh(Duration.ofSeconds(1));

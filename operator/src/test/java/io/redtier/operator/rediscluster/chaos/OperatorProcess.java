@@ -43,6 +43,7 @@ final class OperatorProcess implements AutoCloseable {
 
     private volatile Process process;
     private volatile boolean acts;
+    private volatile boolean running;
     private volatile boolean up;
     private volatile boolean standsBy;
     private volatile boolean prepared;
@@ -87,6 +88,7 @@ final class OperatorProcess implements AutoCloseable {
                 process = builder.start();
                 place.release();
                 listen(output);
+                running = false;
                 TimeUnit.SECONDS.sleep(1);
             }
         } catch (IOException e) {
@@ -101,6 +103,7 @@ final class OperatorProcess implements AutoCloseable {
         try (BufferedReader lines = process.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 acts |= line.contains(ACTS);
+                running |= line.contains(ACTS);
                 up |= line.contains(UP);
                 standsBy |= line.contains(STANDS_BY);
                 prepared |= line.contains(PREPARED);
@@ -139,6 +142,11 @@ final class OperatorProcess implements AutoCloseable {
     /** Whether one has looked after RedisClusters since the beginning. */
     boolean hasStarted() {
         return acts && up;
+    }
+
+    /** Returns whether the current process has started its controllers. */
+    boolean isRunning() {
+        return running && process.isAlive();
     }
 
     /** Whether it is ready to take over from another one, and says so to the kubelet. */

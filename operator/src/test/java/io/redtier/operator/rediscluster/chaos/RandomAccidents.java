@@ -1,0 +1,336 @@
+package io.redtier.operator.rediscluster.chaos;
+
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.devcluster.Faults;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.ClusterUnderTest;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Applies random faults and user actions to a RedisCluster, and undoes them. It leaves out a fault that could destroy the last
+ * copy of some data.
+ */
+final class RandomAccidents {
+
+    private static final Optional<String> NOT_APPLICABLE = Optional.empty();
+
+    private final Arena arena;
+    private final Faults faults;
+    private final ClusterUnderTest shop;
+    private final KubernetesClient client;
+    private final String namespace;
+    private final AccidentSetup setup;
+    private final Random random;
+    private final Deque<Runnable> repairs = new ArrayDeque<>();
+
+    /** The Redis pods that may have lost their data since the RedisCluster was last healthy. */
+    private final Set<String> emptied = new HashSet<>();
+
+    private boolean specChanged;
+    private boolean operatorDown;
+    private int revision;
+    private final AtomicInteger extraReplicas = new AtomicInteger();
+
+    RandomAccidents(Arena arena, ClusterUnderTest shop, AccidentSetup setup, Random random) {
+        this.arena = arena;
+        this.faults = arena.faults();
+        this.shop = shop;
+        this.client = shop.client();
+        this.namespace = shop.namespace();
+        this.setup = setup;
+        this.random = random;
+    }
+
+    int requestedReplicas() {
+        return setup.mode().replicas() + extraReplicas.get();
+    }
+
+    /** Applies one accident, and returns its description. */
+    String applyNext() {
+        List<Supplier<Optional<String>>> kinds = List.of(
+                this::crash,
+                this::crash,
+                this::freeze,
+                this::freezePrimaryAndSentinels,
+                this::partition,
+                this::partition,
+                this::loseNode,
+                this::fillDisk,
+                this::fillDisk,
+                this::deletePod,
+                this::deleteClaim,
+                this::deleteObject,
+                this::recreateWithOrphans,
+                this::stopOperator,
+                this::changeSpec,
+                this::requestSwitchover,
+                this::repairOne);
+        while (true) {
+            try {
+                Optional<String> applied = pick(kinds).get();
+                if (applied.isPresent()) {
+                    return applied.get();
+                }
+            } catch (IllegalArgumentException e) {
+                return "interrupted, because a pod does not run: " + e.getMessage();
+            }
+        }
+    }
+
+    void repairAll() {
+        while (!repairs.isEmpty()) {
+            repairOne();
+        }
+    }
+
+    /** Records that the RedisCluster is healthy, so that every Redis node holds a copy. */
+    void healthy() {
+        emptied.clear();
+        specChanged = false;
+    }
+
+    private Optional<String> repairOne() {
+        if (repairs.isEmpty()) {
+            return NOT_APPLICABLE;
+        }
+        try {
+            (random.nextBoolean() ? repairs.pollFirst() : repairs.pollLast()).run();
+            return Optional.of("repair one fault");
+        } catch (IllegalArgumentException e) {
+            return Optional.of("a fault has disappeared with its pod: " + e.getMessage());
+        }
+    }
+
+    private Optional<String> crash() {
+        List<String> pods = random.nextInt(4) == 0 ? somePods() : List.of(victim());
+        if (!mayRestart(pods)) {
+            return NOT_APPLICABLE;
+        }
+        pods.forEach(shop::kill);
+        return Optional.of("kill " + pods);
+    }
+
+    private Optional<String> freeze() {
+        return freeze(List.of(victim()));
+    }
+
+    private Optional<String> freezePrimaryAndSentinels() {
+        return setup.mode() == Mode.Sentinel
+                ? freeze(List.of(primary(), "shop-sentinel-0", "shop-sentinel-" + (1 + random.nextInt(2))))
+                : NOT_APPLICABLE;
+    }
+
+    /** The liveness probe restarts a frozen pod eventually. */
+    private Optional<String> freeze(List<String> pods) {
+        if (!mayRestart(pods)) {
+            return NOT_APPLICABLE;
+        }
+        repairs.add(() -> pods.stream()
+                .filter(pod -> !arena.kubernetes().processes(namespace, pod).isEmpty())
+                .forEach(pod -> faults.resume(namespace, pod)));
+        pods.forEach(pod -> faults.freeze(namespace, pod));
+        return Optional.of("freeze " + pods);
+    }
+
+    private Optional<String> partition() {
+        if (!setup.partitionable()) {
+            return NOT_APPLICABLE;
+        }
+        List<String> side = Stream.concat(
+                        Stream.of(primary()), somePods().stream().skip(1))
+                .distinct()
+                .toList();
+        repairs.add(faults::heal);
+        faults.partition(
+                namespace,
+                side,
+                names(allPods()).stream().filter(pod -> !side.contains(pod)).toList());
+        return Optional.of("partition " + side + " from the other pods");
+    }
+
+    private Optional<String> loseNode() {
+        String victim = victim();
+        Optional<String> node = allPods().stream()
+                .filter(pod -> pod.getMetadata().getName().equals(victim))
+                .findFirst()
+                .map(pod -> pod.getSpec().getNodeName());
+        List<String> pods = names(allPods().stream()
+                .filter(pod ->
+                        node.isPresent() && node.get().equals(pod.getSpec().getNodeName()))
+                .toList());
+        if (node.isEmpty() || !mayRestart(pods)) {
+            return NOT_APPLICABLE;
+        }
+        repairs.add(() -> faults.recoverNode(node.get()));
+        faults.loseNode(node.get());
+        return Optional.of("lose the Kubernetes node of " + pods);
+    }
+
+    private Optional<String> fillDisk() {
+        String pod = redisVictim();
+        if (!setup.hasFillableDisks()) {
+            return NOT_APPLICABLE;
+        }
+        faults.fillDisk(namespace, "data-" + pod);
+        repairs.add(() -> faults.freeDisk(namespace, "data-" + pod));
+        return Optional.of("fill the disk of " + pod);
+    }
+
+    private Optional<String> deletePod() {
+        String pod = victim();
+        if (!mayRestart(List.of(pod))) {
+            return NOT_APPLICABLE;
+        }
+        client.pods().inNamespace(namespace).withName(pod).delete();
+        return Optional.of("delete pod " + pod);
+    }
+
+    private Optional<String> deleteClaim() {
+        String pod = redisVictim();
+        if (!setup.persistent() || !mayEmpty(List.of(pod))) {
+            return NOT_APPLICABLE;
+        }
+        client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName("data-" + pod)
+                .delete();
+        client.pods().inNamespace(namespace).withName(pod).delete();
+        return Optional.of("delete pod " + pod + " and its claim");
+    }
+
+    private Optional<String> deleteObject() {
+        int kind = random.nextInt(4);
+        Resource<?> object =
+                switch (kind) {
+                    case 0 -> client.services().inNamespace(namespace).withName("shop");
+                    case 1 -> client.configMaps().inNamespace(namespace).withName("shop-config");
+                    case 2 -> client.secrets().inNamespace(namespace).withName("shop-binding");
+                    default ->
+                        client.apps().statefulSets().inNamespace(namespace).withName("shop");
+                };
+        boolean withPods = setup.persistent() && random.nextBoolean();
+        object.withPropagationPolicy(withPods ? DeletionPropagation.BACKGROUND : DeletionPropagation.ORPHAN)
+                .delete();
+        return Optional.of("delete the "
+                + List.of("Service", "ConfigMap", "binding Secret", "StatefulSet")
+                        .get(kind)
+                + (withPods ? "" : " with --cascade=orphan"));
+    }
+
+    private Optional<String> recreateWithOrphans() {
+        Resource<RedisCluster> cluster =
+                client.resources(RedisCluster.class).inNamespace(namespace).withName("shop");
+        cluster.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        await("the RedisCluster is deleted").atMost(ClusterUnderTest.PATIENCE).until(() -> cluster.get() == null);
+        shop.apply(setup.spec(extraReplicas.get(), revision));
+        specChanged = true;
+        return Optional.of("delete the RedisCluster with --cascade=orphan, and apply it again");
+    }
+
+    private Optional<String> stopOperator() {
+        if (operatorDown) {
+            return NOT_APPLICABLE;
+        }
+        arena.operator().leave();
+        operatorDown = true;
+        repairs.add(() -> {
+            arena.operator().comeBack();
+            operatorDown = false;
+        });
+        return Optional.of("kill the operator");
+    }
+
+    private Optional<String> changeSpec() {
+        boolean scale = setup.mode() != Mode.Standalone && random.nextBoolean();
+        if (scale) {
+            extraReplicas.set(1 - extraReplicas.get());
+        } else {
+            revision++;
+        }
+        shop.apply(setup.spec(extraReplicas.get(), revision));
+        specChanged = true;
+        return Optional.of(scale ? "set replicas to " + requestedReplicas() : "change the memory limit");
+    }
+
+    private Optional<String> requestSwitchover() {
+        if (setup.mode() == Mode.Standalone) {
+            return NOT_APPLICABLE;
+        }
+        String primary = primary();
+        shop.annotate("redtier.io/failover", primary + "/" + Instant.now().getEpochSecond());
+        return Optional.of("request a switchover from " + primary);
+    }
+
+    private boolean mayRestart(Collection<String> pods) {
+        return setup.persistent() || mayEmpty(pods);
+    }
+
+    /** After a change of the spec, the operator may be restarting one more pod. */
+    private boolean mayEmpty(Collection<String> pods) {
+        Set<String> all = new HashSet<>(emptied);
+        pods.stream().filter(pod -> !pod.contains("sentinel")).forEach(all::add);
+        int restarting = specChanged && !setup.persistent() ? 1 : 0;
+        if (all.size() + restarting > setup.mode().replicas()) {
+            return false;
+        }
+        emptied.addAll(all);
+        return true;
+    }
+
+    private String victim() {
+        List<String> pods = names(allPods());
+        return random.nextBoolean() || pods.isEmpty() ? primary() : pick(pods);
+    }
+
+    private String redisVictim() {
+        List<String> pods = names(shop.pods(Labels.REDIS));
+        return random.nextBoolean() || pods.isEmpty() ? primary() : pick(pods);
+    }
+
+    private String primary() {
+        List<String> primaries = names(shop.pods(Labels.REDIS).stream()
+                .filter(pod ->
+                        Labels.PRIMARY.equals(pod.getMetadata().getLabels().get(Labels.ROLE)))
+                .toList());
+        return pick(primaries.isEmpty() ? List.of("shop-0") : primaries);
+    }
+
+    private List<String> somePods() {
+        List<String> pods = new ArrayList<>(names(allPods()));
+        Collections.shuffle(pods, new Random(random.nextLong()));
+        return pods.stream().limit(1 + random.nextInt(3)).toList();
+    }
+
+    private List<Pod> allPods() {
+        return Stream.concat(shop.pods(Labels.REDIS).stream(), shop.pods(Labels.SENTINEL).stream())
+                .toList();
+    }
+
+    private static List<String> names(List<Pod> pods) {
+        return pods.stream().map(pod -> pod.getMetadata().getName()).sorted().toList();
+    }
+
+    /** Takes one random number whatever the size of the list, so that a seed's later choices stay the same. */
+    private <T> T pick(List<T> values) {
+        return values.get((int) (random.nextDouble() * values.size()));
+    }
+}

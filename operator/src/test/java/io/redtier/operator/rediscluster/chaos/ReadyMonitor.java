@@ -1,0 +1,50 @@
+package io.redtier.operator.rediscluster.chaos;
+
+import io.redtier.operator.rediscluster.ClusterUnderTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Records each time that an operator runs and Ready stays True for too long while writes fail. */
+final class ReadyMonitor implements AutoCloseable {
+
+    /** The documented delay, plus the clients' timeout and a margin for several clusters on two cores. */
+    private static final Duration DELAY = Duration.ofSeconds(15);
+
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final List<String> violations = new CopyOnWriteArrayList<>();
+    private long claimedSince = System.nanoTime();
+
+    ReadyMonitor(ClusterUnderTest shop, OperatorProcess operator, EverySideWriters writers) {
+        var unused = thread.scheduleWithFixedDelay(() -> check(shop, operator, writers), 0, 250, TimeUnit.MILLISECONDS);
+    }
+
+    private void check(ClusterUnderTest shop, OperatorProcess operator, EverySideWriters writers) {
+        long now = System.nanoTime();
+        try {
+            var ready = shop.condition("Ready")
+                    .filter(condition -> condition.getStatus().equals("True"));
+            if (ready.isEmpty() || !operator.isRunning()) {
+                claimedSince = now;
+            } else if (now - Math.max(claimedSince, writers.failingSince()) > DELAY.toNanos()) {
+                violations.add("Ready was True for " + DELAY + " without a successful write: " + ready.get());
+                claimedSince = now;
+            }
+        } catch (RuntimeException e) {
+            // The RedisCluster is being re-created, and has no status.
+            claimedSince = now;
+        }
+    }
+
+    List<String> violations() {
+        return violations;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}
