@@ -118,12 +118,17 @@ last_write_succeeded() { tail -n 1 "$SUITE/writes" | grep -q '^[0-9]'; }
 
 # stop_writer NAME: expects that writes succeed again, and that no acknowledged write is lost.
 stop_writer() {
-  local acknowledged
   until_true 30 last_write_succeeded || untrue "writes to $1 still fail"
   k exec client -- touch /tmp/stop
   wait "$WRITER"
-  acknowledged=$(grep -cv failed "$SUITE/writes")
   seen "writes that failed: $(grep -c failed "$SUITE/writes")"
+  expect_acknowledged_writes "$1"
+}
+
+# expect_acknowledged_writes NAME: reads back what the last writer wrote.
+expect_acknowledged_writes() {
+  local acknowledged
+  acknowledged=$(grep -cv failed "$SUITE/writes")
   expect "acknowledged writes that $1 has" "$(sed -n 's/^[0-9]/EXISTS write-&/p' "$SUITE/writes" | redis "$1" | grep -cx 1)" "$acknowledged"
 }
 

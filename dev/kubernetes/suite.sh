@@ -8,27 +8,28 @@ KIND_CLUSTER=redtier-tests
 
 # test_on_kubernetes [--kind] [CASE...]
 test_on_kubernetes() {
-  local provider=real name names failed=() begin=$SECONDS
-  if [ "${1:-}" = --kind ]; then provider=kind && shift; fi
+  local name names failed=() begin=$SECONDS
+  PROVIDER=real
+  if [ "${1:-}" = --kind ]; then PROVIDER=kind && shift; fi
   mapfile -t names < <(ls "$CASES")
   for name in "$@"; do
     [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
   done
   [ $# = 0 ] || names=("$@")
-  for name in demo/lib/story.sh kubernetes/{releases,audit,operator,redis,tls,app}.sh; do
+  for name in demo/lib/story.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes}.sh; do
     # shellcheck source=/dev/null
     . "$ROOT/dev/$name"
   done
-  [ "$provider" = kind ] || check_real_cluster_needs
+  [ "$PROVIDER" = kind ] || check_real_cluster_needs
   ensure_kubectl_and_helm
   ensure_programs jq:jq openssl:openssl
   exec 9>"$STATE/kubernetes-tests.lock"
   flock -n 9 || die "test --kubernetes is already running from this checkout; wait until it has finished."
   rm -rf "$SUITE" && mkdir -p "$SUITE"
   export KUBECACHEDIR=$SUITE/cache HELM_CACHE_HOME=$SUITE/helm HELM_CONFIG_HOME=$SUITE/helm HELM_DATA_HOME=$SUITE/helm
-  "use_${provider}_cluster"
+  "use_${PROVIDER}_cluster"
   for name in "${names[@]}"; do
-    [[ "$name" != upgrade-from-* ]] || "load_release_into_$provider" "${name#upgrade-from-}"
+    [[ "$name" != upgrade-from-* ]] || "load_release_into_$PROVIDER" "${name#upgrade-from-}"
   done
   start_audit
 
@@ -111,6 +112,7 @@ save_diagnostics() {
 }
 
 clean_up_case() {
+  reconnect_node
   kubectl get nodes --output name | xargs kubectl uncordon >/dev/null
   kubectl delete namespace "${1//./-}" --ignore-not-found --timeout 5m >/dev/null
 }

@@ -1,0 +1,53 @@
+# shellcheck shell=bash
+# Steps of the end-to-end cases that damage Kubernetes nodes, on the real cluster or on kind. Sourced by suite.sh.
+
+# on_node NODE COMMAND...
+on_node() {
+  if [ "$PROVIDER" = kind ]; then docker exec "$@"; else on_machine "$@"; fi
+}
+
+# Drops all packets between a Kubernetes node and the rest of the cluster. The node's processes keep running.
+cut_off_node() {
+  echo "$1" >"$SUITE/cut-off-node"
+  change_link_rules "$1" --insert
+}
+
+reconnect_node() {
+  [ -f "$SUITE/cut-off-node" ] || return 0
+  change_link_rules "$(cat "$SUITE/cut-off-node")" --delete
+  rm "$SUITE/cut-off-node"
+  kubectl wait --for=condition=Ready nodes --all --timeout 3m >/dev/null
+}
+
+change_link_rules() {
+  on_node "$1" iptables --wait --table raw "$2" PREROUTING --in-interface eth0 --jump DROP
+  on_node "$1" iptables --wait --table mangle "$2" POSTROUTING --out-interface eth0 --jump DROP
+}
+
+# other_node NODE
+other_node() {
+  kubectl get nodes --selector "kubernetes.io/hostname!=$1,!node-role.kubernetes.io/control-plane" --output 'jsonpath={.items[0].metadata.name}'
+}
+
+# create_small_volume NODE MEGABYTES: creates a StorageClass with the name of the namespace, and one volume that can be filled.
+create_small_volume() {
+  local path=/var/lib/volumes/$NAMESPACE-$$
+  on_node "$1" sh -c "mkdir -p $path && mount -t tmpfs -o size=$2m tmpfs $path"
+  kubectl apply -f - >/dev/null <<YAML
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: $NAMESPACE}
+provisioner: kubernetes.io/no-provisioner
+volumeBindingMode: WaitForFirstConsumer
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: $NAMESPACE-$$}
+spec:
+  storageClassName: $NAMESPACE
+  capacity: {storage: 1Gi}
+  accessModes: [ReadWriteOnce]
+  local: {path: $path}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [$1]}]}]}}
+YAML
+}
