@@ -28,6 +28,12 @@ choose_watched() {
 
 watch_lines() {
   echo "sentinel monitor $CLUSTER_NAME $1 6379 $QUORUM"
+  # A failover by sentinels that start in epoch 0 would rank below the primary that it replaces.
+  latest=$(latest_epoch)
+  if [ "${latest#* }" = "$1" ]; then
+    echo "sentinel config-epoch $CLUSTER_NAME ${latest% *}"
+    echo "sentinel current-epoch ${latest% *}"
+  fi
   echo "sentinel down-after-milliseconds $CLUSTER_NAME $DOWN_AFTER_MILLIS"
   echo "sentinel failover-timeout $CLUSTER_NAME $FAILOVER_TIMEOUT_MILLIS"
   echo "sentinel parallel-syncs $CLUSTER_NAME $PARALLEL_SYNCS"

@@ -7,6 +7,7 @@ import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.execution.PlanExecution.Outcome;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RecordedEpoch;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -41,6 +42,7 @@ final class PlanStep {
      */
     List<Step> followPrimary(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
         List<Step> done = ClusterSpec.isPaused(cluster)
+                        || RecordedEpoch.lacksElection(cluster, observed.nodes().plan())
                 ? List.of()
                 : execution.executeUrgent(
                         observed.nodes().plan(), cluster.getMetadata().getNamespace(), observed.credentials());
@@ -67,8 +69,11 @@ final class PlanStep {
         Outcome outcome = Outcome.nothing();
         if (!ClusterSpec.isPaused(cluster)) {
             report.announce(cluster, before, details, context);
-            outcome = execution.execute(
-                    state.plan(), cluster.getMetadata().getNamespace(), observed.credentials(), relabelled);
+            // An election that the status does not record could be undone by sentinels that are unreachable now.
+            if (!RecordedEpoch.lacksElection(cluster, state.plan())) {
+                outcome = execution.execute(
+                        state.plan(), cluster.getMetadata().getNamespace(), observed.credentials(), relabelled);
+            }
         }
         List<Step> done = outcome.done();
         return new Executed(

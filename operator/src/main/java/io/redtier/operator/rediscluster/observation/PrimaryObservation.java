@@ -2,8 +2,10 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RecordedEpoch;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
@@ -26,7 +28,8 @@ final class PrimaryObservation {
 
     private PrimaryObservation() {}
 
-    static ClusterObservation withPrimary(RedisCluster cluster, ClusterView view, int dataReplicas) {
+    static ClusterObservation withPrimary(RedisCluster cluster, ClusterView observed, int dataReplicas) {
+        ClusterView view = observed.withRecorded(RecordedEpoch.of(cluster));
         TopologySpec spec = ClusterSpec.topology(cluster);
         Plan plan = ScaleIn.relocateFirst(Planner.plan(view, spec), view, spec);
         ScaleIn scaleIn = new ScaleIn(view, spec, plan.primary(), dataReplicas);
@@ -37,7 +40,7 @@ final class PrimaryObservation {
             List<Step> handover = groups.stream()
                     .flatMap(group -> group.handover().apply("scale-in removes the primary's pod").stream())
                     .toList();
-            plan = new Plan(plan.primary(), handover, plan.problems());
+            plan = new Plan(plan.primary(), handover, plan.problems(), plan.epoch());
         }
         List<String> shortcomings = new ArrayList<>(TopologyHealth.shortcomings(view, spec, plan.primary()));
         SentinelQuorum quorum = SentinelQuorum.of(view, spec, plan.primary());
@@ -55,11 +58,22 @@ final class PrimaryObservation {
                 scaleIn.barred(),
                 view.watches().anyMatch(Watch::failingOver),
                 groups,
-                view.livingSentinels().map(SentinelView::ip).toList(),
+                currentSentinels(view),
                 quorum,
                 DataAtRisk.of(cluster, view.nodes()),
                 List.of(),
                 Optional.empty());
+    }
+
+    /** Omits the sentinels that have missed the recorded primary, because the Service must not follow their failovers. */
+    private static List<String> currentSentinels(ClusterView view) {
+        long recorded = view.recorded().map(PrimaryEpoch::epoch).orElse(0L);
+        return view.livingSentinels()
+                .filter(sentinel -> sentinel.watch()
+                        .filter(watch -> watch.configEpoch() < recorded)
+                        .isEmpty())
+                .map(SentinelView::ip)
+                .toList();
     }
 
     /** The sentinels choose the replica, so all candidates have to be close behind. */

@@ -9,8 +9,14 @@ import java.util.Optional;
  * @param primary the node that is the primary, or will be after the steps; empty when that is undecided
  * @param steps in the order in which they are to be carried out; empty when there is nothing to do
  * @param problems what keeps the topology from being healthy and is not repaired by the steps
+ * @param epoch what the status is to record about the primary; empty if the present record is to stay
  */
-public record Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> problems) {
+public record Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> problems, Optional<PrimaryEpoch> epoch) {
+
+    /** Creates a plan that records no epoch. */
+    public Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> problems) {
+        this(primary, steps, problems, Optional.empty());
+    }
 
     /**
      * Something that a person may want to know of.

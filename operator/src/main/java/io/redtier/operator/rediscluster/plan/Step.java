@@ -27,8 +27,15 @@ public interface Step {
         }
     }
 
-    /** Makes {@code sentinel} watch {@code primary} and nothing else, with {@code settings}. */
-    record Monitor(SentinelView sentinel, NodeView primary, SentinelSettings settings, String reason) implements Step {
+    /** Makes {@code sentinel} watch {@code primary} and nothing else, with {@code settings}, in a configuration epoch. */
+    record Monitor(SentinelView sentinel, NodeView primary, SentinelSettings settings, long epoch, String reason)
+            implements Step {
+
+        /** Creates the step for the first primary, in epoch 0. */
+        public Monitor(SentinelView sentinel, NodeView primary, SentinelSettings settings, String reason) {
+            this(sentinel, primary, settings, 0, reason);
+        }
+
         @Override
         public String describe() {
             return "Let " + sentinel.pod() + " watch " + primary.pod();

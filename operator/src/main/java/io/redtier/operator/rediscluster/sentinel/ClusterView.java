@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +14,28 @@ import java.util.stream.Stream;
  * @param sentinels one entry for every sentinel pod that exists
  * @param lastPrimary the pod that was last known to be the primary, empty before the cluster was formed
  * @param lastPrimaryIp the address that it had then; empty when that is not known
+ * @param recorded the latest primary and epoch that the status records
  */
 public record ClusterView(
-        List<NodeView> nodes, List<SentinelView> sentinels, String lastPrimary, String lastPrimaryIp) {
+        List<NodeView> nodes,
+        List<SentinelView> sentinels,
+        String lastPrimary,
+        String lastPrimaryIp,
+        Optional<PrimaryEpoch> recorded) {
+
+    /** Creates a view without a recorded epoch. */
+    public ClusterView(List<NodeView> nodes, List<SentinelView> sentinels, String lastPrimary, String lastPrimaryIp) {
+        this(nodes, sentinels, lastPrimary, lastPrimaryIp, Optional.empty());
+    }
 
     public ClusterView {
         nodes = List.copyOf(nodes);
         sentinels = List.copyOf(sentinels);
+    }
+
+    /** Returns the same view with what the status records. */
+    public ClusterView withRecorded(Optional<PrimaryEpoch> epoch) {
+        return new ClusterView(nodes, sentinels, lastPrimary, lastPrimaryIp, epoch);
     }
 
     /** Whether a primary was ever chosen. */

@@ -8,9 +8,7 @@ import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
-import io.redtier.operator.rediscluster.plan.Step.Configure;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
-import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.plan.Step.Promote;
 import io.redtier.operator.rediscluster.plan.Step.Replicate;
 import io.redtier.operator.rediscluster.plan.Step.Reset;
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -55,22 +52,25 @@ public final class Planner {
             return new Plan(Optional.empty(), steps, problems);
         }
         NodeView primary = primaryOf(choice);
+        SentinelPlanner sentinels = new SentinelPlanner(view, spec, primary, choice instanceof Elected);
+        boolean elected = sentinels.isElection();
         boolean leads = primary.isPrimary();
         if (!leads) {
             // Another one that runs as a primary gives way first: were the operator to end in between, nobody could say
             // which of
             // two had been chosen.
-            view.up().stream().filter(NodeView::isPrimary).forEach(node -> attach(node, primary));
+            view.up().stream().filter(NodeView::isPrimary).forEach(node -> attach(node, primary, elected));
             steps.add(new Promote(primary, ((Elected) choice).reason()));
         }
         labelRoles(primary);
         steps.addAll(crashDetection.restore());
-        view.up().stream().filter(node -> leads || !node.isPrimary()).forEach(node -> attach(node, primary));
-        instructSentinels(primary, choice instanceof Elected);
+        view.up().stream().filter(node -> leads || !node.isPrimary()).forEach(node -> attach(node, primary, elected));
+        steps.addAll(sentinels.steps());
+        sentinels.problem().ifPresent(problems::add);
         if (steps.isEmpty()) {
             resetSentinels(primary);
         }
-        return new Plan(Optional.of(primary), steps, problems);
+        return new Plan(Optional.of(primary), steps, problems, sentinels.toRecord());
     }
 
     private static NodeView primaryOf(Choice choice) {
@@ -95,7 +95,7 @@ public final class Planner {
         return !node.uid().isEmpty() && !node.terminating();
     }
 
-    private void attach(NodeView node, NodeView primary) {
+    private void attach(NodeView node, NodeView primary, boolean elected) {
         if (node == primary || node.terminating() || node.replicates(primary)) {
             return;
         }
@@ -110,8 +110,38 @@ public final class Planner {
                     node.pod() + " holds " + node.data().keys() + " keys, but the primary " + primary.pod()
                             + " is empty. The node is not attached as a replica, because that would erase its keys",
                     List.of(erase)));
-        } else if (isOursToMove(node, primary)) {
+        } else if (!elected && !primary.isBlank() && isUnknownSuccessor(node, primary)) {
+            demoteIfApproved(node, primary);
+        } else if (elected && node.isPrimary() || isOursToMove(node, primary)) {
             steps.add(new Replicate(node, primary, whyMoved(node)));
+        }
+    }
+
+    /** Returns whether the node was promoted from the primary's history, in a failover that no sentinel remembers. */
+    private boolean isUnknownSuccessor(NodeView node, NodeView primary) {
+        return node.isPrimary()
+                && node.isAheadOf(primary)
+                && view.watches()
+                        .noneMatch(watch ->
+                                watch.ip().equals(node.ip()) || watch.replicas().contains(node.ip()));
+    }
+
+    private void demoteIfApproved(NodeView node, NodeView primary) {
+        ApprovalRequest demote = ApprovalRequest.of(
+                "demote",
+                node,
+                List.of(node, primary),
+                "let " + node.pod() + " replicate from " + primary.pod() + "; any data that exists only on "
+                        + node.pod() + " will be lost");
+        if (demote.isTaken(spec.approved())) {
+            steps.add(new Replicate(node, primary, demote.reason()));
+        } else {
+            problems.add(new Problem(
+                    "DataAtRisk",
+                    node.pod() + " runs as a second primary and may hold writes that the primary " + primary.pod()
+                            + " lacks. The node is not attached as a replica, because that would erase those writes."
+                            + " Copy the keys that you need from it first",
+                    List.of(demote)));
         }
     }
 
@@ -151,82 +181,6 @@ public final class Planner {
             case PRIMARY -> "the node is running as a second primary";
             case REPLICA -> "the node replicates from " + node.data().primaryHost() + ", which is not the primary";
         };
-    }
-
-    private void instructSentinels(NodeView primary, boolean chosen) {
-        OptionalLong epoch = view.watches()
-                .filter(watch -> watch.ip().equals(primary.ip()))
-                .mapToLong(Watch::configEpoch)
-                .max();
-        List<NodeView> rivals = view.watches()
-                .filter(watch -> isRival(watch, primary, epoch))
-                .flatMap(watch -> view.nodeAt(watch.ip()).stream())
-                .distinct()
-                .toList();
-        List<NodeView> concerned = new ArrayList<>(rivals);
-        concerned.add(primary);
-        ApprovalRequest agree = ApprovalRequest.of(
-                "watch",
-                primary,
-                concerned,
-                "make all sentinels monitor " + primary.pod() + "; any data that exists only on "
-                        + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")) + " will be lost");
-        boolean elected = chosen || !rivals.isEmpty() && agree.isTaken(spec.approved());
-        // A lost sentinel of the latest epoch could win others over: then all begin anew, at the same time.
-        long latest = view.watches().mapToLong(Watch::configEpoch).max().orElse(0);
-        boolean misleading =
-                latest > 0 && view.watches().anyMatch(w -> w.configEpoch() == latest && isLost(w, primary, epoch));
-        view.livingSentinels().forEach(sentinel -> {
-            if (sentinel.watch().isEmpty()) {
-                steps.add(new Monitor(sentinel, primary, spec.settings(), "the sentinel monitors no primary"));
-                return;
-            }
-            Watch watch = sentinel.watch().get();
-            boolean astray = !watch.ip().equals(primary.ip()) && (elected || isLost(watch, primary, epoch));
-            if (astray) {
-                String reason = "the sentinel monitors " + watch.ip() + ", which is not the primary";
-                steps.add(new Monitor(sentinel, primary, spec.settings(), reason));
-            } else if (misleading) {
-                steps.add(new Monitor(
-                        sentinel, primary, spec.settings(), "another sentinel could give it the wrong primary"));
-            } else if (watch.ip().equals(primary.ip())
-                    && !crashDetection.restored(watch).equals(spec.settings())) {
-                steps.add(new Configure(sentinel, spec.settings(), "the sentinel's settings differ from the spec"));
-            }
-        });
-        if (!rivals.isEmpty() && !elected) {
-            problems.add(new Problem(
-                    "SentinelsDisagree",
-                    "the sentinels disagree: they monitor " + primary.pod()
-                            + " and another node, and each may hold data that the other lacks; delete the pod (and"
-                            + " volume) whose data you do not need",
-                    List.of(agree)));
-        }
-    }
-
-    /**
-     * Whether a sentinel that watches something else than {@code primary} will not find back by itself. One of an
-     * earlier epoch will, for sentinels tell each other of later ones; one of a later epoch may be ahead of us.
-     */
-    private boolean isLost(Watch watch, NodeView primary, OptionalLong epoch) {
-        if (failoverIsRunning() || watch.ip().equals(primary.ip())) {
-            return false;
-        }
-        Optional<NodeView> watched = view.nodeAt(watch.ip());
-        if (watched.isEmpty()) {
-            return true;
-        }
-        boolean sameEpoch = epoch.isEmpty() || watch.configEpoch() == epoch.getAsLong();
-        return watched.get().isUp() && sameEpoch && !isRival(watch, primary, epoch);
-    }
-
-    /** Whether a sentinel watches a second primary by the same right, and that one may hold data of its own. */
-    private boolean isRival(Watch watch, NodeView primary, OptionalLong epoch) {
-        return !watch.ip().equals(primary.ip())
-                && epoch.equals(OptionalLong.of(watch.configEpoch()))
-                && view.nodeAt(watch.ip())
-                        .filter(other -> other.isPrimary() && !other.isBlank() && !primary.isAheadOf(other))
-                        .isPresent();
     }
 
     /**

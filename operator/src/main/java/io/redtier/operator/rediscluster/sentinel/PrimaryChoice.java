@@ -36,27 +36,12 @@ final class PrimaryChoice {
     }
 
     Choice choose() {
-        return namedBySentinels()
-                .<Choice>map(Adopted::new)
+        RunningPrimary running = new RunningPrimary(view, new Epochs(view), unseen());
+        return running.find()
                 .or(() -> leftToSentinels().map(Undecided::new))
-                .or(() -> runningPrimary().map(Adopted::new))
+                .or(() -> runningPrimary().filter(running::mayStay).map(Adopted::new))
                 .or(() -> tooFew().map(Undecided::new))
                 .orElseGet(this::elect);
-    }
-
-    /**
-     * The living primary that sentinels name. A later configuration epoch was voted for by a majority and spreads to
-     * all sentinels by itself, so it counts for more than the number of those that know of it already.
-     */
-    private Optional<NodeView> namedBySentinels() {
-        Map<String, Long> votes = view.watches().collect(Collectors.groupingBy(Watch::ip, Collectors.counting()));
-        return view.watches()
-                .filter(watch ->
-                        view.nodeAt(watch.ip()).filter(NodeView::isPrimary).isPresent())
-                .max(Comparator.comparingLong(Watch::configEpoch)
-                        .thenComparing(watch -> votes.get(watch.ip()))
-                        .thenComparing(Watch::ip))
-                .flatMap(watch -> view.nodeAt(watch.ip()));
     }
 
     /** Why the sentinels are to be left to find a new primary, if they can. */
@@ -147,7 +132,7 @@ final class PrimaryChoice {
 
     private Choice elect() {
         List<NodeView> newest = view.up().stream()
-                .filter(node -> view.up().stream().noneMatch(other -> other.isAheadOf(node)))
+                .filter(node -> isRecordedPrimary(node) || view.up().stream().noneMatch(other -> other.isAheadOf(node)))
                 .toList();
         List<NodeView> rivals = newest.stream()
                 .filter(NodeView::isPrimary)
@@ -187,6 +172,13 @@ final class PrimaryChoice {
                             + " promoted, and may have replaced it: ");
         }
         return settle(List.of(best), "");
+    }
+
+    /** A node that was promoted from this primary's history may have been so before an approval chose this primary. */
+    private boolean isRecordedPrimary(NodeView node) {
+        return node.isPrimary()
+                && !node.isBlank()
+                && view.recorded().filter(last -> last.pod().equals(node.pod())).isPresent();
     }
 
     /**

@@ -163,6 +163,9 @@ class ApprovalTest {
         assertThat(plan.steps())
                 .filteredOn(Monitor.class::isInstance)
                 .extracting(Step::describe)
-                .containsExactly("Let shop-sentinel-0 watch shop-0");
+                .containsExactly(
+                        "Let shop-sentinel-0 watch shop-0",
+                        "Let shop-sentinel-1 watch shop-0",
+                        "Let shop-sentinel-2 watch shop-0");
     }
 }

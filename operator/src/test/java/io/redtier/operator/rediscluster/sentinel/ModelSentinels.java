@@ -93,8 +93,9 @@ final class ModelSentinels {
         sentinel.replicas.clear();
     }
 
-    void monitor(SentinelView view, String primary, SentinelSettings settings) {
+    void monitor(SentinelView view, String primary, SentinelSettings settings, long epoch) {
         watch(of(view), primary, settings);
+        of(view).epoch = epoch;
     }
 
     void configure(SentinelView view, SentinelSettings settings) {

@@ -215,12 +215,12 @@ final class ModelTier {
         } else if (step instanceof LabelRole label) {
             node(label.node()).label = label.role();
         } else if (step instanceof Monitor monitor) {
-            sentinels.monitor(monitor.sentinel(), node(monitor.primary()).ip, monitor.settings());
+            sentinels.monitor(monitor.sentinel(), node(monitor.primary()).ip, monitor.settings(), monitor.epoch());
         } else if (step instanceof Configure configure) {
             sentinels.configure(configure.sentinel(), configure.settings());
         } else if (step instanceof Reset reset) {
             SentinelView.Watch watch = reset.sentinel().watch().orElseThrow();
-            sentinels.monitor(reset.sentinel(), watch.ip(), watch.settings());
+            sentinels.monitor(reset.sentinel(), watch.ip(), watch.settings(), watch.configEpoch());
         } else {
             throw new AssertionError("not a step of these modes: " + step);
         }

@@ -133,7 +133,7 @@ class PlannerPropertyTest {
                         IntStream.range(0, 3).mapToObj(i -> sentinel(i, flags)).toList())
                 .as(list -> list);
         return Combinators.combine(nodes, sentinels, Arbitraries.of("", "shop-0", "shop-1", "shop-2"), addresses())
-                .as(ClusterView::new);
+                .as((data, watchers, last, address) -> new ClusterView(data, watchers, last, address));
     }
 
     private static Arbitrary<NodeView> node(int ordinal, Arbitrary<State> states) {

@@ -69,7 +69,7 @@ public final class World {
                 NodeView node = nodes.get(label.node().ordinal());
                 replace(nodes, node, label.role(), node.data());
             } else if (step instanceof Monitor monitor) {
-                watch(sentinels, monitor.sentinel(), monitor.primary().ip(), 0, monitor.settings());
+                watch(sentinels, monitor.sentinel(), monitor.primary().ip(), monitor.epoch(), monitor.settings());
             } else if (step instanceof Configure configure) {
                 Watch watch = configure.sentinel().watch().orElseThrow();
                 watch(sentinels, configure.sentinel(), watch.ip(), watch.configEpoch(), configure.settings());

@@ -21,14 +21,21 @@ import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.Response;
 
 /** Executes steps on Redis nodes and sentinels. Each can be repeated. Thread-safe. */
 @ApplicationScoped
 public class StepExecutor {
+
+    /** Address, port and run ID of a sentinel that does not exist. */
+    private static final String HELLO_SENDER = "127.0.0.1,1," + "0".repeat(40);
 
     private final Connections connections;
     private final ShardStepExecutor shards;
@@ -71,7 +78,7 @@ public class StepExecutor {
         } else if (step instanceof Reset reset) {
             // SENTINEL RESET forgets as well, but then knows no replica before its next INFO, for up to 10 s.
             Watch watch = reset.sentinel().watch().orElseThrow();
-            watch(reset.sentinel(), watch.ip(), watch.settings(), credentials);
+            watch(reset.sentinel(), watch.ip(), watch.settings(), watch.configEpoch(), credentials);
         } else {
             throw new IllegalArgumentException("not a step about Redis: " + step);
         }
@@ -93,7 +100,7 @@ public class StepExecutor {
 
     private void monitor(Monitor step, ClusterCredentials credentials) {
         confirm(step.primary(), credentials);
-        watch(step.sentinel(), step.primary().ip(), step.settings(), credentials);
+        watch(step.sentinel(), step.primary().ip(), step.settings(), step.epoch(), credentials);
     }
 
     private void lower(Lower step, ClusterCredentials credentials) {
@@ -112,15 +119,37 @@ public class StepExecutor {
         sentinel.sentinelSet(credentials.clusterName(), Map.of("down-after-milliseconds", String.valueOf(millis)));
     }
 
-    /** Lets a sentinel begin anew with this primary. */
+    /**
+     * Lets a sentinel begin anew with this primary. Only a hello message can set the configuration epoch. The reset
+     * removes the message's fictitious sender and keeps the epoch. All commands are sent together, so the sentinel has
+     * not queried the primary before the reset, and discovers the replicas immediately after it.
+     */
     private void watch(
-            SentinelView sentinel, String primary, SentinelSettings settings, ClusterCredentials credentials) {
-        try (Jedis jedis = sentinel(sentinel, credentials)) {
+            SentinelView sentinel,
+            String primary,
+            SentinelSettings settings,
+            long epoch,
+            ClusterCredentials credentials) {
+        String name = credentials.clusterName();
+        String port = String.valueOf(RedisPorts.REDIS);
+        List<String> set = new ArrayList<>(List.of("SET", name));
+        parameters(settings, credentials).forEach((key, value) -> set.addAll(List.of(key, value)));
+        try (Jedis jedis = sentinel(sentinel, credentials);
+                Pipeline pipeline = jedis.pipelined()) {
+            List<Response<Object>> replies = new ArrayList<>();
             if (sentinel.watch().isPresent()) {
-                jedis.sentinelRemove(credentials.clusterName());
+                replies.add(pipeline.sendCommand(Command.SENTINEL, "REMOVE", name));
             }
-            jedis.sentinelMonitor(credentials.clusterName(), primary, RedisPorts.REDIS, settings.quorum());
-            jedis.sentinelSet(credentials.clusterName(), parameters(settings, credentials));
+            replies.add(pipeline.sendCommand(
+                    Command.SENTINEL, "MONITOR", name, primary, port, String.valueOf(settings.quorum())));
+            replies.add(pipeline.sendCommand(Command.SENTINEL, set.toArray(String[]::new)));
+            if (epoch > 0) {
+                String hello = HELLO_SENDER + "," + epoch + "," + name + "," + primary + "," + port + "," + epoch;
+                replies.add(pipeline.sendCommand(Command.PUBLISH, "__sentinel__:hello", hello));
+                replies.add(pipeline.sendCommand(Command.SENTINEL, "RESET", name));
+            }
+            pipeline.sync();
+            replies.forEach(Response::get);
         }
     }
 
