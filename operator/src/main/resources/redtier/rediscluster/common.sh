@@ -92,7 +92,17 @@ named_by() {
   esac
 }
 
-# The address that more than half of all SENTINELS call the primary; nothing when they do not agree.
+# Prints the highest configuration epoch of all SENTINELS, and the address of the primary in that epoch.
+latest_epoch() {
+  for sentinel in $SENTINELS; do
+    cli "$sentinel" 26379 SENTINEL MASTER "$CLUSTER_NAME" | sed -n '/^config-epoch$/{n;p;}' | {
+      if read -r epoch && address=$(named_by "$sentinel") && [ -n "$address" ]; then echo "$epoch $address"; fi
+    } &
+  done | sort -n | tail -n 1
+}
+
+# The address that more than half of all SENTINELS call the primary; nothing when they do not agree. A majority that was cut
+# off during an election has an earlier epoch than the other sentinels, and is about to learn the later one.
 named_primary() {
   named=$(for sentinel in $SENTINELS; do named_by "$sentinel" & done; wait)
   set -- $SENTINELS
@@ -102,7 +112,9 @@ named_primary() {
       if [ "$name" = "$candidate" ]; then votes=$((votes + 1)); fi
     done
     if [ $((votes * 2)) -gt $# ]; then
-      echo "$candidate"
+      latest=""
+      if [ "$votes" -lt "$(echo $named | wc -w)" ]; then latest=$(latest_epoch); fi
+      case $latest in "" | "0 "*) echo "$candidate" ;; *) echo "${latest#* }" ;; esac
       break
     fi
   done

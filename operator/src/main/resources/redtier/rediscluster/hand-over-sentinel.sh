@@ -77,6 +77,15 @@ while [ -z "$state" ] && [ ! -e "$run/waiting" ] && has_time "$catch_up_seconds"
 done
 case $state in *role:master*state=online*) ;; *) exit 0 ;; esac
 
+# Sentinels that were cut off with this node would promote one of its replicas, and overwrite the primary that has replaced it.
+case $(latest_epoch) in
+  "" | "0 "* | *" $POD_IP") ;;
+  *)
+    log "another node has become the primary; no switchover is needed"
+    exit 0
+    ;;
+esac
+
 # The operator asks the first one that can, too: it refuses to do twice at a time what both may want.
 sentinel=""
 for one in $SENTINELS; do

@@ -15,6 +15,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RecordedEpoch;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -80,6 +81,7 @@ final class StatusBuilder {
         // It is compared with what the sentinels say, so it changes when they know.
         boolean known = found.plan().steps().stream().noneMatch(Monitor.class::isInstance);
         status.setLastPrimaryIp(primary.filter(node -> known).map(NodeView::ip).orElseGet(before::getLastPrimaryIp));
+        status.setPrimaryEpoch(RecordedEpoch.next(cluster, found.plan()));
         status.setPlan(plan(Stream.concat(found.plan().steps().stream(), found.observation().later().stream())
                 .toList()));
         if (found.observation().ownership().isPresent()) {
