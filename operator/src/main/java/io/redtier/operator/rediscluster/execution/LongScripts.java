@@ -6,6 +6,7 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -132,8 +133,8 @@ public class LongScripts {
                     "ScriptNotKilled",
                     pod.name()
                             + " is blocked by a script that has written data, and holds the only copy of its data."
-                            + " To restart it from disk: kubectl delete pod " + pod.name() + " -n "
-                            + cluster.getMetadata().getNamespace() + " --force");
+                            + " Wait for the script to finish. Only a restart of the pod ends it sooner, and erases "
+                            + (ClusterSpec.isPersistent(cluster) ? "all writes since the last snapshot" : "all data"));
         }
     }
 
