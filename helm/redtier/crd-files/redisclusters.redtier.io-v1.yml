@@ -2588,6 +2588,24 @@ spec:
                 description: Number of primaries that are ready and own slots. Only
                   in Cluster mode.
                 type: integer
+              primaryEpoch:
+                description: The latest primary and its configuration epoch, in Sentinel
+                  mode. The operator does not follow sentinels that have an earlier
+                  epoch.
+                properties:
+                  epoch:
+                    description: The sentinels' configuration epoch in which the pod
+                      became the primary. An election by the operator raises the epoch
+                      by one million.
+                    type: integer
+                  pod:
+                    description: Name of the primary's pod.
+                    type: string
+                  replicationId:
+                    description: Replication ID of the primary. Absent while the operator
+                      is electing the primary.
+                    type: string
+                type: object
               readyReplicas:
                 description: Number of replicas that are ready and in sync with the
                   primary. In Cluster mode, the lowest number of any shard.

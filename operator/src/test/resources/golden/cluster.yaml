@@ -41,6 +41,7 @@ data:
     sentinel resolve-hostnames no
     sentinel announce-hostnames no
   start.env: |
+    NAMESPACE=shop
     SHARDS=3
     PEERS="shop-0.shop-nodes.shop.svc shop-1.shop-nodes.shop.svc shop-2.shop-nodes.shop.svc shop-3.shop-nodes.shop.svc shop-4.shop-nodes.shop.svc shop-5.shop-nodes.shop.svc"
     GATE_SECONDS=17

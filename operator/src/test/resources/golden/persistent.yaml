@@ -37,6 +37,7 @@ data:
     sentinel resolve-hostnames no
     sentinel announce-hostnames no
   start.env: |
+    NAMESPACE=shop
     REPLICAS=2
     FORMED=no
     SENTINELS="shop-sentinel-0.shop-sentinel-nodes.shop.svc shop-sentinel-1.shop-sentinel-nodes.shop.svc shop-sentinel-2.shop-sentinel-nodes.shop.svc"

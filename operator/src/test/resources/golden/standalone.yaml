@@ -37,6 +37,7 @@ data:
     sentinel resolve-hostnames no
     sentinel announce-hostnames no
   start.env: |
+    NAMESPACE=shop
     REPLICAS=0
     FORMED=no
     SENTINELS=""

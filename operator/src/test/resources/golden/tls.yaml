@@ -51,6 +51,7 @@ data:
     tls-auth-clients no
     tls-replication yes
   start.env: |
+    NAMESPACE=shop
     REPLICAS=2
     FORMED=no
     SENTINELS="shop-sentinel-0.shop-sentinel-nodes.shop.svc shop-sentinel-1.shop-sentinel-nodes.shop.svc shop-sentinel-2.shop-sentinel-nodes.shop.svc"
