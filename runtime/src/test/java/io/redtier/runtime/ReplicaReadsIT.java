@@ -13,11 +13,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.params.ClientKillParams;
 
 /** Reads of a cache with {@code readFrom: PreferReplica}, without Sentinel; the failover tests have the other modes. */
 @Timeout(180)
@@ -98,6 +101,21 @@ class ReplicaReadsIT {
             redis.set("marker", "1");
             await("the replica has it all").atMost(60, TimeUnit.SECONDS).until(() -> redis.waitReplicas(1, 1000) == 1);
         }
+    }
+
+    @Test
+    void readsReturnToAReplicaThatFailedForAMoment() {
+        try (Jedis redis = replica.connect()) {
+            // New connections fail, and the replica stays in its primary's list.
+            redis.configSet("requirepass", "unknown");
+            redis.clientKill(ClientKillParams.clientKillParams().type(ClientType.NORMAL));
+            for (int i = 0; i < 30; i++) {
+                assertThat(answeredByReplica("42")).isFalse();
+            }
+            redis.configSet("requirepass", "");
+        }
+        await("the replica answers all reads").atMost(15, TimeUnit.SECONDS).until(() -> IntStream.range(0, 20)
+                .allMatch(i -> answeredByReplica("42")));
     }
 
     @Test

@@ -39,7 +39,8 @@ final class Breaker {
 
     /** @param started {@link System#nanoTime} before the call */
     void succeeded(long started) {
-        if (troubled) {
+        // A half-open breaker starts with empty metrics, and closes only after it has the result of every probe.
+        if (troubled || !isClosed()) {
             breaker.onSuccess(System.nanoTime() - started, TimeUnit.NANOSECONDS);
             troubled = breaker.getMetrics().getNumberOfFailedCalls() > 0;
         }

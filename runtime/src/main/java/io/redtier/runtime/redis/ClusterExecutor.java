@@ -23,6 +23,7 @@ import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisAskDataException;
@@ -234,12 +235,25 @@ final class ClusterExecutor implements CommandExecutor {
                 throw e;
             }
             node.breaker.failed(started, e);
+            discardIdleConnections(node, started);
             refreshSoon();
             throw e instanceof JedisConnectionException ? new NodeFailedException(node.address.toString(), e) : e;
         } catch (RuntimeException | Error e) {
             // Otherwise it would keep the permission of a probe.
             node.breaker.abstained();
             throw e;
+        }
+    }
+
+    /**
+     * A node that closed one connection has usually closed all, so a retry needs a new one. After a timeout there is no
+     * retry, and closing a TLS connection could wait for the node again.
+     */
+    private void discardIdleConnections(Node node, long started) {
+        ConnectionPool pool = cluster.getNodes().get(node.address.toString());
+        if (pool != null
+                && System.nanoTime() - started < settings.commandTimeout().toNanos() / 2) {
+            PlatformThreads.run(pool::clear);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.redtier.runtime.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Documents;
@@ -9,42 +11,81 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.params.ClientKillParams;
 
+/** A Redis Cluster node that has failed is used again, for all calls, once it answers. */
+@Timeout(120)
 class SuspendedNodeIT {
+    private static final Duration PATIENT = Duration.ofSeconds(10);
+
+    private static RedisServers servers;
+    private static RedisServers.Server node;
+
+    private final ClusterNodes nodes = new ClusterNodes();
+    private final Breaker breaker = nodes.breaker(node.address());
+
+    @BeforeAll
+    static void start() {
+        servers = new RedisServers();
+        node = servers.clusterNode();
+        try (Jedis redis = node.connect()) {
+            // A node without peers announces no address. The client would then discard the breaker under test.
+            redis.configSet("cluster-announce-ip", "127.0.0.1");
+        }
+        RedisClusters.run(node, "ADDSLOTSRANGE", "0", "16383");
+        await("the node serves its slots").atMost(60, TimeUnit.SECONDS).until(() -> RedisClusters.run(node, "INFO")
+                .contains("cluster_state:ok"));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        servers.close();
+    }
+
     @Test
-    @Timeout(120)
-    void aNewClientDetectsARecoveredNodeWithoutTraffic() throws IOException {
-        try (RedisServers servers = new RedisServers()) {
-            RedisServers.Server node = servers.clusterNode();
-            RedisClusters.run(node, "ADDSLOTSRANGE", "0", "16383");
-            ClusterNodes nodes = new ClusterNodes();
-            Breaker breaker = nodes.breaker(node.address());
-            for (int i = 0; i < 20; i++) {
-                breaker.permits();
-                breaker.failed(System.nanoTime(), new IOException("no answer"));
-            }
-            // The one before was given up with this breaker open.
-            try (UnifiedJedis client = Clients.create(
-                    Documents.cluster(List.of(node.address())),
-                    new ConnectionSettings(Path.of("none"), Duration.ofSeconds(10), 4, true),
-                    nodes,
-                    found -> {})) {
-                await("the node is probed").atMost(60, TimeUnit.SECONDS).until(nodes::allHealthy);
-            }
+    void aNewClientDetectsARecoveredNodeWithoutTraffic() {
+        openBreaker();
+        try (UnifiedJedis client = client(PATIENT)) {
+            awaitFullRecovery(client);
         }
     }
 
     @Test
-    @Timeout(120)
-    void anErrorOfACallerDoesNotKeepANodeSuspended() throws IOException {
+    void aNodeThatPausedServesAllCallsAgain() {
+        try (UnifiedJedis client = client(Duration.ofMillis(300))) {
+            node.suspend();
+            try {
+                await("calls to the node are suspended")
+                        .pollInterval(Duration.ofMillis(1))
+                        .atMost(60, TimeUnit.SECONDS)
+                        .until(() -> {
+                            assertThatThrownBy(() -> client.get("7")).isInstanceOf(NodeFailedException.class);
+                            return !breaker.isClosed();
+                        });
+            } finally {
+                node.resume();
+            }
+            awaitFullRecovery(client);
+        }
+    }
+
+    @Test
+    void anErrorOfACallerDoesNotKeepANodeSuspended() {
         CommandObject<Object> broken =
                 new CommandObject<>(new CommandArguments(Protocol.Command.GET).key("7"), new Builder<>() {
                     @Override
@@ -52,44 +93,72 @@ class SuspendedNodeIT {
                         throw new StackOverflowError("of the application");
                     }
                 });
-        try (RedisServers servers = new RedisServers()) {
-            RedisServers.Server node = servers.clusterNode();
-            RedisClusters.run(node, "ADDSLOTSRANGE", "0", "16383");
-            ClusterNodes nodes = new ClusterNodes();
-            try (UnifiedJedis client = Clients.create(
-                    Documents.cluster(List.of(node.address())),
-                    new ConnectionSettings(Path.of("none"), Duration.ofSeconds(10), 4, true),
-                    nodes,
-                    found -> {})) {
-                Breaker breaker = nodes.breaker(node.address());
-                for (int i = 0; i < 20; i++) {
-                    breaker.permits();
-                    breaker.failed(System.nanoTime(), new IOException("no answer"));
-                }
-                await("it is one of the calls that try whether the node is back")
-                        .pollInterval(Duration.ofMillis(20))
-                        .atMost(60, TimeUnit.SECONDS)
-                        .until(() -> {
-                            try {
-                                client.executeCommand(broken);
-                                return false;
-                            } catch (NodeFailedException e) {
-                                return false;
-                            } catch (StackOverflowError e) {
-                                return true;
-                            }
-                        });
-                await("the others find out that it is")
-                        .atMost(30, TimeUnit.SECONDS)
-                        .until(() -> {
-                            try {
-                                client.get("7");
-                            } catch (NodeFailedException e) {
-                                return false;
-                            }
-                            return nodes.allHealthy();
-                        });
-            }
+        try (UnifiedJedis client = client(PATIENT)) {
+            openBreaker();
+            await("a call that fails in the application is one of the probes")
+                    .pollInterval(Duration.ofMillis(20))
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(() -> {
+                        try {
+                            client.executeCommand(broken);
+                            return false;
+                        } catch (NodeFailedException e) {
+                            return false;
+                        } catch (StackOverflowError e) {
+                            return true;
+                        }
+                    });
+            awaitFullRecovery(client);
+        }
+    }
+
+    @Test
+    void callsAfterAClosedConnectionGetNewConnections() {
+        try (UnifiedJedis client = client(PATIENT);
+                Jedis redis = node.connect()) {
+            callConcurrently(client, redis, 8);
+            redis.clientKill(ClientKillParams.clientKillParams().type(ClientType.NORMAL));
+
+            assertThatThrownBy(() -> client.get("7")).isInstanceOf(NodeFailedException.class);
+            // The pool replaces the failed connection, so only concurrent calls would reach the other closed ones.
+            callConcurrently(client, redis, 8);
+        }
+    }
+
+    /** Each blocking call occupies one connection, which is idle afterwards. */
+    private static void callConcurrently(UnifiedJedis client, Jedis redis, int connections) {
+        Executor threads = task -> new Thread(task).start();
+        List<CompletableFuture<List<String>>> calls = Stream.generate(
+                        () -> CompletableFuture.supplyAsync(() -> client.blpop(60, "list"), threads))
+                .limit(connections)
+                .toList();
+        await("all calls block").atMost(60, TimeUnit.SECONDS).until(() -> redis.info("clients")
+                .contains("blocked_clients:" + connections));
+        calls.forEach(call -> redis.rpush("list", "element"));
+        calls.forEach(CompletableFuture::join);
+    }
+
+    private UnifiedJedis client(Duration timeout) {
+        return Clients.create(
+                Documents.cluster(List.of(node.address())),
+                new ConnectionSettings(Path.of("none"), timeout, 16, true),
+                nodes,
+                found -> {});
+    }
+
+    private void openBreaker() {
+        while (breaker.permits()) {
+            breaker.failed(System.nanoTime(), new IOException("no answer"));
+        }
+    }
+
+    private void awaitFullRecovery(UnifiedJedis client) {
+        await("the breaker closes").atMost(15, TimeUnit.SECONDS).until(breaker::isClosed);
+        assertThat(nodes.breaker(node.address())).isSameAs(breaker);
+        assertThat(nodes.allHealthy()).isTrue();
+        // More calls than a half-open breaker permits.
+        for (int i = 0; i < 20; i++) {
+            assertThat(client.get("7")).isNull();
         }
     }
 }
