@@ -38,6 +38,11 @@ public class RedisClusterStatus {
     private String lastPrimaryIp;
 
     @JsonPropertyDescription(
+            "The latest primary and its configuration epoch, in Sentinel mode. The operator does not follow sentinels "
+                    + "that have an earlier epoch.")
+    private PrimaryEpochStatus primaryEpoch;
+
+    @JsonPropertyDescription(
             "The topology changes that the operator plans to make, in order. Empty if none are planned.")
     private List<PlannedStep> plan;
 

@@ -242,6 +242,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.access = new AccessStep(
                 users,
                 scripts,
+                observer.aofRewrites(),
                 secrets,
                 new CertificateObservation(certificates, served, loaded, clock),
                 monitors,
