@@ -53,8 +53,6 @@ final class StatusCommand extends NamespacesCommand {
         List<JsonNode> found = name == null
                 ? kubectl.list(Kind.RedisCluster.resource())
                 : List.of(kubectl.get(Kind.RedisCluster, name));
-        return found.stream()
-                .map(operator::summarize)
-                .toList();
+        return found.stream().map(operator::summarize).toList();
     }
 }

@@ -48,8 +48,7 @@ final class Collector {
         report.addText(
                 "status.txt",
                 clusters.stream()
-                        .flatMap(
-                                cluster -> StatusTree.of(summary.apply(cluster), new Style(false)).lines().stream())
+                        .flatMap(cluster -> StatusTree.of(summary.apply(cluster), new Style(false)).lines().stream())
                         .collect(Collectors.joining("\n", "", "\n")));
         report.addYaml("redisclusters.yaml", clusters);
         add(Kind.RedisBackup.resource());

@@ -85,12 +85,15 @@ class OutdatedStatusMockTest extends CommandFixture {
             Path kubeconfig = Files.writeString(folder.resolve("restricted"), """
                     current-context: a
                     contexts: [{name: a, context: {cluster: a}}]
-                    clusters: [{name: a, cluster: {server: "http://127.0.0.1:%d"}}]
-                    """.formatted(proxy.getAddress().getPort()));
+                    clusters: [{name: a, cluster: {server: "http://127.0.0.1:%s"}}]
+                    """.formatted(
+                            proxy.getAddress().getPort()));
 
             Result result = new Program(kubeconfig).run("status");
 
-            assertThat(result.err()).startsWith("note: the status may be outdated").contains("permission denied");
+            assertThat(result.err())
+                    .startsWith("note: the status may be outdated")
+                    .contains("permission denied");
             assertThat(result.out()).startsWith("default/shop  Sentinel  Ready");
             assertThat(result.exitCode()).isZero();
         } finally {
