@@ -15,6 +15,7 @@ set -eu
 . "${0%/*}/common.sh"
 . "${0%/*}/connection.sh"
 . "${0%/*}/aof-holes.sh"
+. "${0%/*}/start-fence.sh"
 
 component=$2
 infrequent=${3:-}
@@ -174,6 +175,7 @@ case $state in
   *PONG*)
     [ ! -e "$run/loading" ] || rm -f "$run/loading" || true # see damaged-files.sh
     [ "$attempt" -gt 1 ] || rewrite_aof_with_hole >/dev/null 2>&1 || true
+    start_fence >/dev/null 2>&1 || true
     ;;
   *)
     unready "$state" "PING at $POD_IP:$port says: $(echo "${state:-nothing}" | head -n 1)"

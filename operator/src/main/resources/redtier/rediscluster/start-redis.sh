@@ -17,6 +17,7 @@ umask 077
 . "$(dirname "$0")/volume.sh"
 . "$(dirname "$0")/damaged-files.sh"
 . "$(dirname "$0")/snapshot.sh"
+. "$(dirname "$0")/start-fence.sh"
 
 parking="127.0.0.1 1"
 
@@ -58,7 +59,7 @@ leave_parking() {
 }
 
 mkdir -p "$run"
-rm -f "$run/silent-since" "$run/served" # of an earlier start; probes would take them for this one's
+rm -f "$run/silent-since" "$run/served" "$run/fence.pid" # of an earlier start; probes would take them for this one's
 begin_with_backup
 if [ -s "$data/nodes.conf" ]; then
   # One that serves already was opened by scripts that did not ask, and what it has written since is what counts.
@@ -95,5 +96,6 @@ if [ "$follow" = "$parking" ]; then leave_parking & fi
 if [ -n "$persistence" ]; then leave_aof & fi
 if has_replaced_files; then delete_replaced_files & fi
 if [ "$restored" = yes ]; then leave_backup & fi
+start_fence || true
 : > "$run/certificate" # see probe.sh
 exec redis-server "$conf"

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -12,9 +13,15 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.chaos.Tier;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -70,6 +77,57 @@ class SentinelPartitionChaosIT {
             }
         } finally {
             kubernetes.faults().heal();
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    void thePrimaryThatIsCutOffFromTheOperatorTooRejectsWritesUntilItIsAReplica() {
+        String obstacle = kubernetes.faults().partitionObstacle().orElse("");
+        assumeTrue(obstacle.isEmpty(), obstacle);
+        try (ClusterUnderTest shop =
+                new ClusterUnderTest(kubernetes, EmbeddedClusterResource.PARTITIONED, SentinelFailoverIT.SPEC)) {
+            shop.awaitHealthy();
+            shop.awaitCondition("IsolationFencing", "True", "Enabled");
+            shop.write(KEYS, 2);
+            NodeStatus old = node(shop, shop.status().getCurrentPrimary());
+
+            kubernetes.faults().unplug(shop.namespace(), old.getPod());
+            await("the isolated primary rejects writes")
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> writeInPod(shop, old), reply -> reply.startsWith("NOREPLICAS"));
+            await("another pod is the primary")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> shop.status().getCurrentPrimary(), pod -> pod != null && !pod.equals(old.getPod()));
+
+            kubernetes.faults().heal();
+            String reply = await("the old primary stops rejecting writes for being isolated")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> writeInPod(shop, old), text -> text.matches("(?s)(OK|READONLY).*"));
+            assertThat(reply).startsWith("READONLY");
+            shop.awaitHealthy();
+            shop.awaitData(KEYS);
+            await("the fence is lifted").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> {
+                try (Jedis jedis = shop.connectTo(old)) {
+                    assertThat(jedis.configGet("min-replicas-to-write")).containsValue("0");
+                }
+            });
+        } finally {
+            kubernetes.faults().heal();
+        }
+    }
+
+    /** Returns the reply to a write by a client on the same side of the partition. */
+    private static String writeInPod(ClusterUnderTest shop, NodeStatus node) {
+        ByteArrayOutputStream reply = new ByteArrayOutputStream();
+        try (ExecWatch exec = shop.client()
+                .pods()
+                .inNamespace(shop.namespace())
+                .withName(node.getPod())
+                .writingOutput(reply)
+                .exec("sh", "-c", "REDISCLI_AUTH=$(cat /etc/redtier/auth/password) redis-cli -h $POD_IP SET cut off")) {
+            exec.exitCode().orTimeout(60, TimeUnit.SECONDS).join();
+            return reply.toString(StandardCharsets.UTF_8);
         }
     }
 

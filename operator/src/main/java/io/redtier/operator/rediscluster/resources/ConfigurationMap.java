@@ -13,6 +13,7 @@ import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Following;
+import io.redtier.operator.rediscluster.model.IsolationFencing;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
@@ -48,6 +49,8 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "restore-down-after.sh",
             "hand-over.sh",
             "hand-over-sentinel.sh",
+            "start-fence.sh",
+            "fence.sh",
             "connection.sh",
             "probe.sh");
 
@@ -106,6 +109,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                         ? "STORE=" + ClusterNames.host(cluster, ClusterNames.restore(cluster)) + "\n"
                         : "")
                 + (Following.isFollowing(cluster) ? "FOLLOWING=yes\n" : "")
+                + (IsolationFencing.isOn(cluster) ? "FENCE_ISOLATED_PRIMARY=yes\n" : "")
                 + repair(cluster)
                 + peers(cluster, dataPods);
     }

@@ -38,6 +38,7 @@ class ConnectionCacheIT {
     @Test
     void stayConnectedUntilTheyAreGoneAndAreAskedAnewAfterARestart() throws Exception {
         RedisCluster cluster = Specs.sentinel();
+        cluster.getSpec().getSentinel().setFenceIsolatedPrimary(false); // It has connections of its own.
         ClusterCredentials credentials = new ClusterCredentials(
                 "shop",
                 cluster.getMetadata().getUid(),

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.redis;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
@@ -73,6 +75,27 @@ final class LocalSentinels implements AutoCloseable {
     ClusterView observe() {
         return observer.observe(
                 credentials, pods.refs(false), pods.refs(true), primary, "", new ObservedNodeConfig(List.of(), false));
+    }
+
+    /** Sets a directive on the Redis nodes where it differs, as the operator does. */
+    void synchronize(String directive, String value) {
+        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(directive), false);
+        ClusterView view = observer.observe(credentials, pods.refs(false), pods.refs(true), primary, "", readings);
+        new LiveConfigSync(new ClusterMemory(), new ConfigWriter(connections))
+                .apply(credentials, view.nodes(), readings, Map.of(directive, value));
+    }
+
+    /** Makes a new sentinel monitor a primary, without querying any Redis node as the operator. */
+    void monitor(String sentinel, String pod) {
+        await(sentinel + " monitors " + pod)
+                .atMost(Duration.ofSeconds(30))
+                .ignoreExceptionsInstanceOf(JedisException.class)
+                .until(() -> {
+                    try (Jedis jedis = connections.sentinel(pods.ip(sentinel), credentials)) {
+                        return !jedis.sentinelMasters().isEmpty()
+                                || "OK".equals(jedis.sentinelMonitor("shop", pods.ip(pod), 6379, 2));
+                    }
+                });
     }
 
     Jedis open(String pod) {

@@ -1,0 +1,154 @@
+package io.redtier.operator.rediscluster.redis;
+
+import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.operator.rediscluster.config.RedisConf;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** The fence of an isolated primary, with the real scripts, Redis nodes and sentinels. Frozen pods are unreachable. */
+@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+class IsolatedPrimaryIT {
+
+    /** Longer than the fence takes. */
+    private static final Duration LONG = Duration.ofSeconds(14);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final List<String> MAJORITY = SENTINELS.subList(0, 2);
+
+    private final RedisCluster cluster = Specs.sentinel();
+
+    @TempDir
+    Path directory;
+
+    private LocalSentinels shop;
+    private String primary;
+    private String replica;
+    private Jedis client;
+
+    private void start() throws IOException {
+        cluster.getSpec().setReplicas(1);
+        cluster.getSpec().getSentinel().setDownAfter("30s");
+        shop = new LocalSentinels(directory, cluster);
+        primary = shop.untilHealthy();
+        replica = primary.equals("shop-0") ? "shop-1" : "shop-0";
+        client = shop.open(primary);
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        shop.close();
+    }
+
+    @Test
+    void onlyTheLossOfReplicasSentinelsAndOperatorStopsWritesAndTheSentinelsResumeThem() throws IOException {
+        start();
+        Map<String, String> ownSettings = Map.of(RedisConf.REPLICAS_TO_WRITE, "2", RedisConf.REPLICAS_MAX_LAG, "0");
+        client.configSet(ownSettings);
+        signal(List.of(replica, SENTINELS.get(0)), "STOP");
+        await("without replica and operator").during(LONG).atMost(PATIENCE).until(this::mustAcceptWrites);
+
+        signal(MAJORITY, "STOP");
+        await("the fence").atMost(LONG).until(() -> !acceptsWrites());
+        assertThat(client.get("key")).as("reads continue").isEqualTo("value");
+
+        signal(List.of(replica), "CONT");
+        await("a replica alone proves nothing")
+                .during(Duration.ofSeconds(6))
+                .atMost(PATIENCE)
+                .until(this::mustRejectWrites);
+
+        signal(MAJORITY, "CONT");
+        await("the sentinels confirm the primary").atMost(PATIENCE).until(this::acceptsWrites);
+        assertThat(client.configGet("min-replicas-*")).isEqualTo(ownSettings);
+    }
+
+    @Test
+    void theOperatorKeepsAPrimaryWritableAlsoWithoutPasswordsAndWhenTheFenceIsTurnedOnLater() throws IOException {
+        cluster.getSpec().getAuth().setEnabled(false);
+        cluster.getSpec().getSentinel().setFenceIsolatedPrimary(false);
+        start();
+        cluster.getSpec().getSentinel().setFenceIsolatedPrimary(true);
+        shop.pods.tellAddresses();
+        assertThat(shop.pods.probe(primary, "ready", "redis")).isZero();
+
+        shop.pods.kill(replica);
+        MAJORITY.forEach(shop.pods::kill);
+        await("the fence").atMost(LONG).until(() -> !acceptsWrites());
+        shop.synchronize(RedisConf.REPLICAS_TO_WRITE, "0");
+        await("with the operator")
+                .during(Duration.ofSeconds(8))
+                .atMost(PATIENCE)
+                .until(() -> shop.observe().up().size() == 1 && mustAcceptWrites());
+        await("without the operator").atMost(LONG).until(() -> !acceptsWrites());
+
+        cluster.getSpec().getSentinel().setFenceIsolatedPrimary(false);
+        shop.pods.tellAddresses();
+        await("turned off").atMost(PATIENCE).until(this::acceptsWrites);
+    }
+
+    @Test
+    void aReplacedPrimaryStaysFencedUntilItIsAReplicaAndAcceptsWritesAfterItsNextPromotion() throws IOException {
+        start();
+        signal(List.of(replica), "STOP");
+        signal(SENTINELS, "STOP");
+        await("the fence").atMost(LONG.plusSeconds(4)).until(() -> !acceptsWrites());
+
+        // The new sentinels know only the new primary, so nothing demotes the old one.
+        signal(List.of(replica), "CONT");
+        try (Jedis successor = shop.open(replica)) {
+            successor.replicaofNoOne();
+        }
+        SENTINELS.forEach(shop.pods::kill);
+        SENTINELS.forEach(shop.pods::start);
+        SENTINELS.forEach(sentinel -> shop.monitor(sentinel, replica));
+        await("the sentinels are back, and name another primary")
+                .during(Duration.ofSeconds(8))
+                .atMost(PATIENCE)
+                .until(this::mustRejectWrites);
+
+        client.replicaof(shop.pods.ip(replica), 6379);
+        await("the fence is lifted").atMost(PATIENCE).until(() -> client.configGet(RedisConf.REPLICAS_TO_WRITE)
+                .containsValue("0"));
+        client.replicaofNoOne();
+        assertThat(acceptsWrites()).isTrue();
+    }
+
+    private void signal(List<String> pods, String signal) {
+        pods.forEach(pod -> shop.pods.signal(pod, signal));
+    }
+
+    private boolean mustAcceptWrites() {
+        assertThat(acceptsWrites()).as(shop.pods.log(primary)).isTrue();
+        return true;
+    }
+
+    private boolean mustRejectWrites() {
+        assertThat(acceptsWrites()).as(shop.pods.log(primary)).isFalse();
+        return true;
+    }
+
+    private boolean acceptsWrites() {
+        try {
+            return "OK".equals(client.set("key", "value"));
+        } catch (JedisDataException e) {
+            assertThat(e).hasMessageStartingWith("NOREPLICAS");
+            return false;
+        }
+    }
+}
