@@ -20,6 +20,7 @@ import io.redtier.operator.rediscluster.observation.CertificateObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
+import io.redtier.operator.rediscluster.redis.AofRewrites;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.status.StatusContext;
@@ -39,6 +40,7 @@ final class AccessStep {
 
     private final UserReconciliation users;
     private final LongScripts scripts;
+    private final AofRewrites aofRewrites;
     private final ReferencedSecrets secrets;
     private final CertificateObservation certificates;
     private final PodMonitors monitors;
@@ -50,6 +52,7 @@ final class AccessStep {
     AccessStep(
             UserReconciliation users,
             LongScripts scripts,
+            AofRewrites aofRewrites,
             ReferencedSecrets secrets,
             CertificateObservation certificates,
             PodMonitors monitors,
@@ -58,6 +61,7 @@ final class AccessStep {
             Duration fileRefresh) {
         this.users = users;
         this.scripts = scripts;
+        this.aofRewrites = aofRewrites;
         this.secrets = secrets;
         this.certificates = certificates;
         this.monitors = monitors;
@@ -82,6 +86,7 @@ final class AccessStep {
                 context);
         if (!ClusterSpec.isPaused(cluster)) {
             scripts.killOverdue(cluster, observed.pods(), state.nodes(), observed.credentials());
+            aofRewrites.startDue(state.nodes(), observed.credentials());
         }
         return StatusContext.of(
                 cluster,
