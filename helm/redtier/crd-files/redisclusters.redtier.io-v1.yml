@@ -1917,6 +1917,15 @@ spec:
                     - message: use a duration from 1s to 1h, such as 10s
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
+                  fenceIsolatedPrimary:
+                    description: 'Whether a primary rejects writes while it has no
+                      replica and reaches neither a majority of the sentinels nor
+                      the operator. A failover would discard these writes. If the
+                      other pods and the operator are down rather than cut off, writes
+                      fail although no failover can happen. Changing it restarts no
+                      pod. Default: true, but false for a RedisCluster that was created
+                      before version 0.4.0.'
+                    type: boolean
                   parallelSyncs:
                     default: 1
                     description: 'Number of replicas that resynchronize with the new

@@ -37,6 +37,7 @@ data:
     sentinel resolve-hostnames no
     sentinel announce-hostnames no
   start.env: |
+    FENCE_ISOLATED_PRIMARY=yes
     NAMESPACE=shop
     REPLICAS=2
     FORMED=no

@@ -51,6 +51,7 @@ data:
     tls-auth-clients no
     tls-replication yes
   start.env: |
+    FENCE_ISOLATED_PRIMARY=yes
     NAMESPACE=shop
     REPLICAS=2
     FORMED=no
