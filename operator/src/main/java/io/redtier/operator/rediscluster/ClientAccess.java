@@ -53,7 +53,7 @@ public final class ClientAccess {
                                 : "The operator will create it shortly"))));
     }
 
-    /** The operator cannot correct an edited selector while it is paused, and never removes the keys of others. */
+    /** An edited selector stays in place while the RedisCluster is paused or its spec cannot be applied. */
     static Optional<BlockingError> wrongSelector(
             RedisCluster cluster, Collection<Service> services, Collection<Pod> pods, Set<String> primaries) {
         String name = ClusterNames.primary(cluster);

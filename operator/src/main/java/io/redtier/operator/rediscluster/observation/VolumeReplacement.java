@@ -87,7 +87,7 @@ public final class VolumeReplacement {
                 .toList();
         // With replicas, a missing copy is expected to return, so an approval is offered only when a step needs it.
         List<Affected> last = uncopied.stream()
-                .filter(one -> cluster.getSpec().getReplicas() == 0 || isPlannedForDeletion(one))
+                .filter(one -> !hasReplicas() || isPlannedForDeletion(one))
                 .toList();
         List<Step> withheld = observed.plan().steps().stream()
                 .filter(step -> last.stream().anyMatch(one -> deletes(step, one) || addsSlots(step, one)))
@@ -120,6 +120,13 @@ public final class VolumeReplacement {
                 && observed.nodes().stream()
                         .filter(other -> observed.primaries().contains(other.pod()))
                         .allMatch(primary -> primary.data().keys() > 0);
+    }
+
+    /** A Redis Cluster keeps the replicas that a scale-in removes until the volumes are replaced. */
+    private boolean hasReplicas() {
+        return cluster.getSpec().getReplicas() > 0
+                || observed.groups().stream()
+                        .anyMatch(group -> !group.replicas().isEmpty());
     }
 
     private boolean isPlannedForDeletion(Affected one) {

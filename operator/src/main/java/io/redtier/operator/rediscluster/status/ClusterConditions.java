@@ -129,7 +129,8 @@ public final class ClusterConditions {
                     DEGRADED, found.limited().get(0).issue().orElseThrow().reason(), String.join("; ", limits(found)));
         }
         Optional<StatusCondition> volumes = volumesDurable(cluster, found);
-        if (volumes.isPresent() && (found.isHealthy() || volumes.get().reason().equals(VolumeReplacement.LAST_COPY))) {
+        if (volumes.isPresent()
+                && (found.shortcomings().isEmpty() || volumes.get().reason().equals(VolumeReplacement.LAST_COPY))) {
             return isTrue(DEGRADED, volumes.get().reason(), volumes.get().message());
         }
         if (found.observation().resizing()) {

@@ -77,7 +77,16 @@ class DeletedClaimChaosIT {
             shop.apply(Mode.Cluster.onDisk(-1));
 
             awaitNewVolumes(shop);
-            assertThat(shop.status().getNodes()).hasSize(Mode.SHARDS);
+            await("the replicas are removed")
+                    .atMost(ClusterUnderTest.PATIENCE)
+                    .until(() -> shop.pods("redis").size() == Mode.SHARDS);
+            assertThat(shop.client()
+                            .v1()
+                            .events()
+                            .inNamespace(shop.namespace())
+                            .list()
+                            .getItems())
+                    .noneMatch(event -> "ClaimDeleted".equals(event.getReason()));
             assertThat(writer.readBack().lost()).isEmpty();
         }
     }

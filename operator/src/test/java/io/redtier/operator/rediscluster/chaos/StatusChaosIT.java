@@ -34,9 +34,11 @@ class StatusChaosIT {
             shop.apply(Mode.Standalone.inMemory());
             shop.awaitHealthy();
 
-            select(shop, "\"other\"");
+            shop.apply(Mode.Standalone.inMemory() + "paused: true\n");
+            shop.awaitCondition("Progressing", "False", "Paused");
+            changeSelector(shop);
             shop.awaitCondition("Ready", "False", "NoEndpoint");
-            select(shop, "null");
+            shop.apply(Mode.Standalone.inMemory());
             shop.awaitHealthy();
         }
     }
@@ -78,11 +80,11 @@ class StatusChaosIT {
                 .sum();
     }
 
-    private static void select(ClusterUnderTest shop, String value) {
+    private static void changeSelector(ClusterUnderTest shop) {
         shop.client()
                 .services()
                 .inNamespace(shop.namespace())
                 .withName("shop")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"selector\": {\"track\": " + value + "}}}");
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"selector\": {\"track\": \"other\"}}}");
     }
 }
