@@ -16,6 +16,7 @@ read_line() {
 }
 read_line "$auth/password"
 password=$line
+. "$config/identity.sh"
 
 # The name of this file is how others know whose Redis they talk to: it shows in INFO and differs for every pod.
 conf="$run/$CLUSTER_UID.$POD_UID.conf"

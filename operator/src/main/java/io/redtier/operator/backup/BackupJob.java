@@ -84,6 +84,8 @@ public final class BackupJob {
         labels.put("app.kubernetes.io/component", "backup");
         labels.put(Labels.CLUSTER, cluster.getMetadata().getName());
         labels.put(LABEL, backup.getMetadata().getName());
+        // A restored Job would read from the original's pods, and delete the original's expired backups.
+        labels.put("velero.io/exclude-from-backup", "true");
         return new JobBuilder()
                 .withMetadata(AddedMetadata.of(cluster)
                         .addTo(new ObjectMetaBuilder()

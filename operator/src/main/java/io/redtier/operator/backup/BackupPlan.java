@@ -86,6 +86,12 @@ final class BackupPlan {
         return new Order(destination, path, sources(cluster), expired, limit(cluster));
     }
 
+    /** Returns whether this very object stored its files. The files of a restored RedisBackup belong to its original. */
+    static boolean ownsFiles(RedisBackup backup) {
+        String path = backup.getStatus().getPath();
+        return path != null && path.endsWith("-" + backup.getMetadata().getUid().substring(0, UID_DIGITS));
+    }
+
     private static BackupDestination destination(RedisBackup backup, RedisCluster cluster) throws Obstacle {
         if (backup.getSpec().getDestination() != null) {
             return backup.getSpec().getDestination();

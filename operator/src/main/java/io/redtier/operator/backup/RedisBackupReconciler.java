@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -88,6 +90,10 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
 
     @Override
     public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
+        Optional<BackupRecord> original = BackupRecord.ofOriginal(backup);
+        if (original.isEmpty()) {
+            record(backup);
+        }
         if (isOver(backup.getStatus())) {
             // Its status says all; the pods of one that has failed may say more, and those that wait in vain are ended.
             context.getSecondaryResource(Job.class)
@@ -97,10 +103,10 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                             .delete());
             return UpdateControl.noUpdate();
         }
-        RedisBackupStatus status = context.getSecondaryResource(Job.class)
-                .map(job -> follow(backup, job))
+        RedisBackupStatus status = original.map(record -> restored(backup, record))
+                .or(() -> context.getSecondaryResource(Job.class).map(job -> follow(backup, job)))
                 .orElseGet(() -> begin(backup));
-        if (isOver(status)) {
+        if (isOver(status) && original.isEmpty()) {
             report(backup, status);
         }
         if (status.equals(backup.getStatus())) {
@@ -114,6 +120,28 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         fresh.setSpec(null);
         fresh.setStatus(status);
         return UpdateControl.patchStatus(fresh).rescheduleAfter(LOOK_EVERY);
+    }
+
+    /** Stores the record once the backup has started, and again when it is over. */
+    private void record(RedisBackup backup) {
+        Optional.ofNullable(backup.getStatus())
+                .filter(status -> isOver(status) || status.getStartedAt() != null)
+                .flatMap(status ->
+                        BackupRecord.of(backup, isOver(status) ? status : null).patch(backup))
+                .ifPresent(patch -> client.resource(backup).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    }
+
+    private RedisBackupStatus restored(RedisBackup backup, BackupRecord original) {
+        return isOver(original.result())
+                ? original.result()
+                : with(
+                        null,
+                        backup,
+                        BackupPhase.Failed,
+                        isFalse(
+                                JobProgress.VERIFIED,
+                                "ResultUnknown",
+                                "this RedisBackup was restored without a result, and does not run again; create a new RedisBackup"));
     }
 
     private static boolean isActive(Job job) {
@@ -211,6 +239,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         List<RedisBackup> here = others(backup).stream()
                 .filter(other -> other.getStatus() != null
                         && spec.getDestination().equals(other.getStatus().getDestination()))
+                .filter(BackupPlan::ownsFiles)
                 .toList();
         return Retention.expired(here, spec.getRetention(), clock.instant()).stream()
                 .map(old -> old.getStatus().getPath())

@@ -259,6 +259,9 @@ public final class RestoreReconciler {
     }
 
     private static StatusCondition done(RestoredStatus restored) {
+        if (restored.getPath() == null) {
+            return isTrue(TYPE, "Restored", "the backup was restored before this RedisCluster was re-created");
+        }
         return isTrue(
                 TYPE,
                 "Restored",

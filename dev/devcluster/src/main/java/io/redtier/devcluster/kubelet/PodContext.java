@@ -2,6 +2,7 @@ package io.redtier.devcluster.kubelet;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redtier.devcluster.network.HostsFile;
 import io.redtier.devcluster.podnetwork.PodNetwork;
 import java.io.IOException;
 import java.time.Duration;
@@ -115,7 +116,9 @@ final class PodContext {
     /** Makes the pod's files and volumes, or brings the volumes up to date. */
     synchronized void prepare() throws ContainerConfigException, IOException {
         files.create();
-        node.hosts().add(files.hosts(), pod.getMetadata().getNamespace(), files.hostname(), ip);
+        String namespace = pod.getMetadata().getNamespace();
+        String names = HostsFile.ownNames(files.hostname(), pod.getSpec().getSubdomain(), namespace);
+        node.hosts().add(files.hosts(), namespace, names, ip);
         volumes.prepare();
     }
 

@@ -18,6 +18,13 @@ public final class HostsFile {
 
     private HostsFile() {}
 
+    /** Returns the names of a pod's own address. With a subdomain, the kubelet lists the fully qualified name first. */
+    public static String ownNames(String hostname, String subdomain, String namespace) {
+        return subdomain == null || subdomain.isEmpty()
+                ? hostname
+                : hostname + "." + subdomain + "." + namespace + "." + DOMAIN + "\t" + hostname;
+    }
+
     /** Returns the start of the file, which differs for every pod. */
     public static String ownLines(String hostname, String podIp) {
         return "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n" + podIp + "\t" + hostname + "\n";

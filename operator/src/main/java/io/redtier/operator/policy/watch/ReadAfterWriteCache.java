@@ -4,6 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.operator.FieldOwnership;
 import io.redtier.operator.Labels;
 import io.redtier.operator.policy.model.PublishedObjects;
 import java.util.Map;
@@ -54,8 +58,11 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
      * @throws KubernetesClientException as if the API server had refused it, if somebody else has an object of that name
      */
     public T apply(T object) {
-        if (get(object.getMetadata().getNamespace(), object.getMetadata().getName()) == null) {
+        T before = get(object.getMetadata().getNamespace(), object.getMetadata().getName());
+        if (before == null) {
             requireFree(object);
+        } else {
+            takeOverRestoredFields(before);
         }
         T applied = client.resource(object)
                 .fieldManager(Labels.MANAGER)
@@ -63,6 +70,19 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
                 .serverSideApply();
         written.put(key(object), applied);
         return applied;
+    }
+
+    private void takeOverRestoredFields(T object) {
+        FieldOwnership.transfer(object, Labels.MANAGER).ifPresent(fields -> client.resource(object)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        Serialization.asJson(Map.of(
+                                "metadata",
+                                Map.of(
+                                        "resourceVersion",
+                                        object.getMetadata().getResourceVersion(),
+                                        "managedFields",
+                                        fields)))));
     }
 
     /** What people or a RedisCluster named like that have there must not be lost. */

@@ -205,6 +205,7 @@ public final class FollowStep {
 
         private void observeOnly() {
             RelayConfig config = relays.config(cluster, context)
+                    .filter(any -> records.get().has(SourceRecord.RELAY_ADDRESS))
                     .orElseThrow(
                             () -> new FollowException("Paused", "spec.paused is set; remove it to copy the source"));
             report(CopyProgress.of(cluster, status, query(config), copy.followers(), clock.instant()));
@@ -252,7 +253,9 @@ public final class FollowStep {
                     check,
                     relays.config(cluster, context).map(RelayConfig::target));
             RelayConfig config = RelayConfigs.of(cluster, source, target, records.get());
-            relays.applyService(cluster, records.get(), context);
+            // A restored record has no address if the Service was not restored with it.
+            records.put(records.get()
+                    .with(SourceRecord.RELAY_ADDRESS, relays.applyService(cluster, records.get(), context)));
             relays.applyRelay(cluster, config, context);
 
             RelayStatus relay = query(config);

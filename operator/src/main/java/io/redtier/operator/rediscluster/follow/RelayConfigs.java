@@ -61,7 +61,7 @@ final class RelayConfigs {
         String nodeKey = credentials
                 .internal()
                 .map(passwords -> passwords.of(Owner.REPLICATION))
-                .orElse(credentials.clusterUid());
+                .orElse(credentials.podId());
         Target limits = check.filter(found -> found.maxDataBytes() > 0)
                 .map(found -> new Target(
                         operatorKey,

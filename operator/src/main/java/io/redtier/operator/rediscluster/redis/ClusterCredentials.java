@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param transport how its nodes are spoken to
  * @param keyGeneration how the replication keys of shards begin that were made since the last rotation of passwords; empty
  *     before the first one
+ * @param podId the ID that the pods share, which is their replication key when Redis asks for no password
  */
 public record ClusterCredentials(
         String namespace,
@@ -24,7 +25,8 @@ public record ClusterCredentials(
         Optional<String> password,
         Optional<InternalPasswords> internal,
         Transport transport,
-        String keyGeneration) {
+        String keyGeneration,
+        String podId) {
 
     /** The same without TLS, before any rotation. */
     public ClusterCredentials(
@@ -33,18 +35,25 @@ public record ClusterCredentials(
             String clusterName,
             Optional<String> password,
             Optional<InternalPasswords> internal) {
-        this(namespace, clusterUid, clusterName, password, internal, Transport.PLAIN, "");
+        this(namespace, clusterUid, clusterName, password, internal, Transport.PLAIN, "", clusterUid);
     }
 
     /** The same with another way to speak. */
     public ClusterCredentials by(Transport other) {
-        return new ClusterCredentials(namespace, clusterUid, clusterName, password, internal, other, keyGeneration);
+        return new ClusterCredentials(
+                namespace, clusterUid, clusterName, password, internal, other, keyGeneration, podId);
+    }
+
+    /** Returns these credentials for pods that share another ID than the UID of the RedisCluster. */
+    public ClusterCredentials withPodId(String id) {
+        return new ClusterCredentials(
+                namespace, clusterUid, clusterName, password, internal, transport, keyGeneration, id);
     }
 
     /** The same after a rotation of passwords. */
     public ClusterCredentials rotated(Instant at) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, transport, at.getEpochSecond() + "-");
+                namespace, clusterUid, clusterName, password, internal, transport, at.getEpochSecond() + "-", podId);
     }
 
     /** Whether anything is shown to nodes that others must not learn. */

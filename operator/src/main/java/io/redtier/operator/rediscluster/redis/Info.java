@@ -56,10 +56,11 @@ public final class Info {
 
     /**
      * Whether it is the answer of the given pod: pods start their Redis from a file that carries the UIDs of the
-     * RedisCluster and of the pod in its name.
+     * RedisCluster and of the pod in its name. The pod's UID alone decides, because an adopted pod has the UID of an
+     * earlier RedisCluster.
      */
     boolean belongsTo(String clusterUid, String podUid) {
-        return text("config_file").endsWith("/" + clusterUid + "." + podUid + ".conf");
+        return text("config_file").endsWith("." + podUid + ".conf");
     }
 
     /** Whether a sentinel was started together with the loop of {@code restore-down-after.sh}. */

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -19,6 +20,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -64,7 +66,20 @@ public final class Informers {
                 informer(PersistentVolumeClaim.class, CLAIMS, Informers::byLabel, context));
     }
 
-    private static Set<ResourceID> byLabel(HasMetadata object) {
+    /** Returns the objects that have the labels of a RedisCluster and no owner, except for pods and claims. */
+    public static List<HasMetadata> ownerless(RedisCluster cluster, Context<RedisCluster> context) {
+        List<HasMetadata> all = new ArrayList<>();
+        for (Class<? extends HasMetadata> kind : KINDS) {
+            for (Object source : context.eventSourceRetriever().getEventSourcesFor(kind)) {
+                if (source instanceof OwnedObjects<?> objects) {
+                    all.addAll(objects.ownerless(cluster));
+                }
+            }
+        }
+        return all;
+    }
+
+    static Set<ResourceID> byLabel(HasMetadata object) {
         return Set.of(new ResourceID(
                 object.getMetadata().getLabels().get(Labels.CLUSTER),
                 object.getMetadata().getNamespace()));

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, RedisCluster> {
 
     private final Map<ResourceID, Set<ResourceID>> byCluster = new ConcurrentHashMap<>();
+    private final Map<ResourceID, Set<ResourceID>> ownerlessByLabel = new ConcurrentHashMap<>();
     private final AtomicLong creations = new AtomicLong();
 
     OwnedObjects(InformerEventSourceConfiguration<T> configuration, EventSourceContext<RedisCluster> context) {
@@ -37,6 +38,22 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
         return new DistinctObjects<>(objects);
     }
 
+    /** Returns the objects that have the label of {@code cluster}, and belong to nobody. */
+    List<T> ownerless(RedisCluster cluster) {
+        List<T> objects = new ArrayList<>();
+        for (ResourceID id : ownerlessByLabel.getOrDefault(ResourceID.fromResource(cluster), Set.of())) {
+            get(id).ifPresent(object -> {
+                if (isOwnerless(object)) {
+                    objects.add(object);
+                } else {
+                    // The cache is ahead of its events, and the object must not be missing from both indexes.
+                    index(object);
+                }
+            });
+        }
+        return objects;
+    }
+
     /** Returns how many objects of this kind the workflow has created, for all RedisClusters. */
     long creations() {
         return creations.get();
@@ -46,6 +63,7 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
     public synchronized void start() {
         if (!isRunning()) {
             byCluster.clear();
+            ownerlessByLabel.clear();
         }
         super.start();
         // The first reconciliation may start before the events of the initial list are delivered.
@@ -61,19 +79,17 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
     @Override
     public void onUpdate(T before, T object) {
         index(object);
+        // Otherwise the workflow would restore the owner reference that a deletion with --cascade=orphan has removed.
+        Set<ResourceID> former = new HashSet<>(clusters(before));
+        former.removeAll(clusters(object));
+        remove(byCluster, former, object);
         super.onUpdate(before, object);
     }
 
     @Override
     public synchronized void onDelete(T object, boolean finalStateUnknown) {
-        ResourceID id = ResourceID.fromResource(object);
-        for (ResourceID cluster : clusters(object)) {
-            byCluster.computeIfPresent(cluster, (key, ids) -> {
-                Set<ResourceID> rest = new HashSet<>(ids);
-                rest.remove(id);
-                return rest.isEmpty() ? null : rest;
-            });
-        }
+        remove(byCluster, clusters(object), object);
+        remove(ownerlessByLabel, Informers.byLabel(object), object);
         super.onDelete(object, finalStateUnknown);
     }
 
@@ -90,17 +106,42 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
         super.handleRecentResourceUpdate(id, object, before);
     }
 
-    /** Replaces a set instead of changing it, so that lookups need no lock. */
     private void index(T object) {
+        if (isOwnerless(object)) {
+            add(ownerlessByLabel, Informers.byLabel(object), object);
+        } else {
+            add(byCluster, clusters(object), object);
+            remove(ownerlessByLabel, Informers.byLabel(object), object);
+        }
+    }
+
+    private boolean isOwnerless(T object) {
+        return object.getMetadata().getOwnerReferences().isEmpty()
+                && clusters(object).isEmpty();
+    }
+
+    /** Replaces a set instead of changing it, so that lookups need no lock. */
+    private static void add(Map<ResourceID, Set<ResourceID>> index, Set<ResourceID> clusters, HasMetadata object) {
         ResourceID id = ResourceID.fromResource(object);
-        for (ResourceID cluster : clusters(object)) {
-            byCluster.compute(cluster, (key, ids) -> {
+        for (ResourceID cluster : clusters) {
+            index.compute(cluster, (key, ids) -> {
                 if (ids != null && ids.contains(id)) {
                     return ids;
                 }
                 Set<ResourceID> more = ids == null ? new HashSet<>() : new HashSet<>(ids);
                 more.add(id);
                 return more;
+            });
+        }
+    }
+
+    private static void remove(Map<ResourceID, Set<ResourceID>> index, Set<ResourceID> clusters, HasMetadata object) {
+        ResourceID id = ResourceID.fromResource(object);
+        for (ResourceID cluster : clusters) {
+            index.computeIfPresent(cluster, (key, ids) -> {
+                Set<ResourceID> rest = new HashSet<>(ids);
+                rest.remove(id);
+                return rest.isEmpty() ? null : rest;
             });
         }
     }

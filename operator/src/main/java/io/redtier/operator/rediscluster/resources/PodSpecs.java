@@ -24,6 +24,7 @@ import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigFile;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ public final class PodSpecs {
                 fromField("POD_IP", "status.podIP"),
                 fromField("POD_UID", "metadata.uid"),
                 value("CLUSTER_NAME", cluster.getMetadata().getName()),
-                value("CLUSTER_UID", cluster.getMetadata().getUid()));
+                value(PodIdentity.VARIABLE, PodIdentity.of(cluster).templateId()));
     }
 
     /**

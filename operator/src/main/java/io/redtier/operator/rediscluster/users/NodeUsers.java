@@ -110,7 +110,7 @@ public class NodeUsers {
                 NodeIdentity.require(jedis, credentials, pod.name(), pod.uid());
                 Map<String, String> directives =
                         jedis.configGet(ObservedNodeConfig.OF_REPLICATION.toArray(String[]::new));
-                String key = hasShardKey(directives) ? ReplicationKey.of(directives) : credentials.clusterUid();
+                String key = hasShardKey(directives) ? ReplicationKey.of(directives) : credentials.podId();
                 if (key.isEmpty()) {
                     return false; // it gets one with its place
                 }

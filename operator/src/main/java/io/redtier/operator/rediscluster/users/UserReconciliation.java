@@ -18,6 +18,7 @@ import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -166,11 +167,12 @@ public class UserReconciliation {
     /** How the operator itself logs in. */
     public ClusterCredentials credentials(RedisCluster cluster, Context<RedisCluster> context) {
         ClusterCredentials credentials = new ClusterCredentials(
-                cluster.getMetadata().getNamespace(),
-                cluster.getMetadata().getUid(),
-                cluster.getMetadata().getName(),
-                Passwords.of(cluster, context),
-                plan(context).map(UserPlan::internal));
+                        cluster.getMetadata().getNamespace(),
+                        cluster.getMetadata().getUid(),
+                        cluster.getMetadata().getName(),
+                        Passwords.of(cluster, context),
+                        plan(context).map(UserPlan::internal))
+                .withPodId(PodIdentity.of(cluster).id());
         return plan(context)
                 .flatMap(plan -> files(context).rotation().at())
                 .map(credentials::rotated)

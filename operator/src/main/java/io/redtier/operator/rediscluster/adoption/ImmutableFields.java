@@ -1,0 +1,65 @@
+package io.redtier.operator.rediscluster.adoption;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.redtier.crds.rediscluster.Mode;
+import io.redtier.crds.rediscluster.PersistenceMode;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares the fields of the spec that cannot change while pods run with what the pods to be adopted have. Pure. */
+final class ImmutableFields {
+
+    private ImmutableFields() {}
+
+    /** Returns the values that the spec needs to match the existing pods, such as {@code spec.mode: Cluster}. */
+    static List<String> required(FoundObjects found) {
+        Optional<PodTemplateSpec> template = found.redisTemplate();
+        if (template.isEmpty() || found.isRunning()) {
+            return List.of();
+        }
+        RedisCluster cluster = found.cluster();
+        return Stream.of(
+                        found.file("start.env")
+                                .map(ImmutableFields::mode)
+                                .filter(mode -> mode != cluster.getSpec().getMode())
+                                .map(mode -> "spec.mode: " + mode),
+                        found.file("redis.conf")
+                                .map(ImmutableFields::persistence)
+                                .filter(mode -> mode
+                                        != cluster.getSpec().getPersistence().getMode())
+                                .map(mode -> "spec.persistence.mode: " + mode),
+                        template.map(ImmutableFields::hasPassword)
+                                .filter(enabled -> enabled != ClusterSpec.hasPassword(cluster))
+                                .map(enabled -> "spec.auth.enabled: " + enabled))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Mode mode(String environment) {
+        if (environment.lines().anyMatch(line -> line.startsWith("SHARDS="))) {
+            return Mode.Cluster;
+        }
+        return environment.lines().anyMatch("SENTINELS=\"\""::equals) ? Mode.Standalone : Mode.Sentinel;
+    }
+
+    private static PersistenceMode persistence(String configuration) {
+        if (configuration.lines().anyMatch("appendonly yes"::equals)) {
+            return PersistenceMode.AppendOnly;
+        }
+        // The first line is the operator's; spec.config may add another one.
+        return configuration
+                .lines()
+                .filter(line -> line.startsWith("save "))
+                .findFirst()
+                .filter(line -> !line.equals("save \"\""))
+                .map(line -> PersistenceMode.Snapshot)
+                .orElse(PersistenceMode.None);
+    }
+
+    private static boolean hasPassword(PodTemplateSpec template) {
+        return template.getSpec().getVolumes().stream().anyMatch(volume -> "auth".equals(volume.getName()));
+    }
+}

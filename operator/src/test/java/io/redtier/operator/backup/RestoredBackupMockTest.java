@@ -1,0 +1,111 @@
+package io.redtier.operator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.Operator;
+import io.redtier.crds.backup.BackupPhase;
+import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.backup.RedisBackupStatus;
+import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.operator.connection.NodeConnector;
+import io.redtier.operator.leaderelection.Fence;
+import io.redtier.operator.policy.Settings;
+import io.redtier.operator.status.EventRecorder;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** A RedisBackup is created again without its status, as Velero restores it. */
+class RestoredBackupMockTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static EmbeddedCluster kubernetes;
+    private static KubernetesClient client;
+    private static Operator operator;
+
+    @BeforeAll
+    static void start() {
+        kubernetes = EmbeddedCluster.builder().plainClient().crds(Path.of("..", "crds")).nodes(false).controllers(false).start();
+        client = kubernetes.client();
+        client.resource("{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"shop\"}}").create();
+        Settings settings = Settings.with(Map.of());
+        Clock clock = Clock.systemUTC();
+        operator = new Operator(overrider -> overrider.withKubernetesClient(client).checkingCRDAndValidateLocalModel(false).withCloseClientOnStop(false));
+        operator.register(new RedisBackupReconciler(
+                client,
+                settings.injection(),
+                new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
+                new EventRecorder(client, clock, settings.operator()), clock),
+ // The test writes results as a change of the status, which the controller must notice.
+ controller -> controller.withGenerationAware(false));
+        operator.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        operator.stop();
+        kubernetes.close();
+    }
+
+    @Test
+    void getsItsResultBackAndDoesNotOwnTheFiles() {
+        RedisBackup original = succeed("nightly");
+        client.resource(original).delete();
+
+        RedisBackup restored = create("nightly", original.getMetadata().getAnnotations(), Map.of());
+
+        assertThat(restored.getStatus()).isEqualTo(original.getStatus());
+        assertThat(BackupPlan.ownsFiles(original)).isTrue();
+        assertThat(BackupPlan.ownsFiles(restored)).isFalse();
+    }
+
+    @Test
+    void failsIfVeleroRestoredItWithoutAResult() {
+        RedisBackupStatus status = create("old", Map.of(), Map.of("velero.io/restore-name", "shop")).getStatus();
+
+        assertThat(status.getPhase()).isEqualTo(BackupPhase.Failed);
+        assertThat(status.getConditions().get(0).getReason()).isEqualTo("ResultUnknown");
+    }
+
+    @Test
+    void aManifestCopiedUnderAnotherNameIsANewBackup() {
+        RedisBackup copied = create("second", succeed("first").getMetadata().getAnnotations(), Map.of());
+
+        assertThat(copied.getStatus().getPhase()).isEqualTo(BackupPhase.Pending);
+    }
+
+    /** Returns a backup that has succeeded, once the operator has recorded its result. */
+    private static RedisBackup succeed(String name) {
+        RedisBackup backup = create(name, Map.of(), Map.of());
+        RedisBackupStatus status = new RedisBackupStatus();
+        status.setPhase(BackupPhase.Succeeded);
+        status.setKeys(7L);
+        status.setPath("shop/shop/" + name + "-" + backup.getMetadata().getUid().substring(0, 8));
+        backup.setStatus(status);
+        client.resource(backup).updateStatus();
+        
+        return await("the result is recorded")
+                .atMost(PATIENCE)
+                .until(() -> client.resource(backup).get(), found -> !found.getMetadata().getAnnotations().isEmpty());
+    }
+
+    /** Returns the backup once it has a status. */
+    private static RedisBackup create(String name, Map<String, String> annotations, Map<String, String> labels) {
+        RedisBackup backup = Backups.byHand(name, "2026-12-01T00:00:00Z");
+        backup.setStatus(null);
+        backup.setMetadata(new ObjectMetaBuilder().withNamespace("shop").withName(name).withAnnotations(annotations).withLabels(labels).build());
+        client.resource(backup).create();
+        return await(name + " has a status")
+                .atMost(PATIENCE)
+                .until(() -> client.resource(backup).get(), found -> Objects.nonNull(found.getStatus()));
+    }
+}
