@@ -92,7 +92,7 @@ public class LongScripts {
                             : new Busy(busy.since(), busy.killed(), copied);
                     state.busy.put(node.uid(), now);
                     if (!clock.instant().isBefore(now.since().plus(limit))) {
-                        killOverdue(cluster, pod.get(), now, state, credentials);
+                        killOverdue(cluster, pod.get(), node.data().unsaved(), now, state, credentials);
                     }
                 } else if (pod.isPresent() && node.isUp() && busy != null) {
                     String whose = describeCulprit(pod.get(), busy, killer.culprit(pod.get(), credentials));
@@ -112,10 +112,12 @@ public class LongScripts {
                 .map(state -> state.reported);
     }
 
-    private void killOverdue(RedisCluster cluster, PodRef pod, Busy busy, State state, ClusterCredentials credentials) {
+    private void killOverdue(
+            RedisCluster cluster, PodRef pod, boolean unsaved, Busy busy, State state, ClusterCredentials credentials) {
         if (killer.kill(pod, credentials)) {
             state.busy.put(pod.uid(), new Busy(busy.since(), true, busy.copied()));
-        } else if (busy.copied() || cluster.getSpec().getPersistence().getMode() == PersistenceMode.AppendOnly) {
+        } else if (busy.copied()
+                || !unsaved && cluster.getSpec().getPersistence().getMode() == PersistenceMode.AppendOnly) {
             // Redis writes down and replicates what a script did as a whole, at its end.
             killer.restart(pod, credentials);
             state.busy.remove(pod.uid());

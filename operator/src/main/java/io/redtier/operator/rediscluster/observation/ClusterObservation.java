@@ -213,7 +213,7 @@ public record ClusterObservation(
             List<Step> steps, List<Step> newLater, Optional<Problem> newApproval, Optional<SourceCopy> newCopy) {
         return new ClusterObservation(
                 nodes,
-                new Plan(plan.primary(), steps, plan.problems()),
+                new Plan(plan.primary(), steps, plan.problems(), plan.epoch()),
                 shortcomings,
                 whole,
                 ownership,

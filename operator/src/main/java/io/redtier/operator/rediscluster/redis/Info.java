@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 public final class Info {
 
     /** The sections that are read here. */
-    static final String[] SECTIONS = {"server", "clients", "replication", "persistence", "memory", "keyspace"};
+    static final String[] SECTIONS = {
+        "server", "clients", "replication", "persistence", "memory", "keyspace", "errorstats"
+    };
 
     /** The same of a sentinel, which has one of its own. */
     static final String[] SENTINEL_SECTIONS = {"server", "sentinel"};
@@ -185,11 +187,11 @@ public final class Info {
         return id.chars().allMatch(c -> c == '0') ? "" : id;
     }
 
-    private String text(String field) {
+    String text(String field) {
         return fields.getOrDefault(field, "");
     }
 
-    private long number(String field) {
+    long number(String field) {
         String text = text(field);
         return text.isEmpty() ? 0 : Long.parseLong(text);
     }
