@@ -34,19 +34,30 @@ class RestoredBackupMockTest {
 
     @BeforeAll
     static void start() {
-        kubernetes = EmbeddedCluster.builder().plainClient().crds(Path.of("..", "crds")).nodes(false).controllers(false).start();
+        kubernetes = EmbeddedCluster.builder()
+                .plainClient()
+                .crds(Path.of("..", "crds"))
+                .nodes(false)
+                .controllers(false)
+                .start();
         client = kubernetes.client();
-        client.resource("{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"shop\"}}").create();
+        client.resource("{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"shop\"}}")
+                .create();
         Settings settings = Settings.with(Map.of());
         Clock clock = Clock.systemUTC();
-        operator = new Operator(overrider -> overrider.withKubernetesClient(client).checkingCRDAndValidateLocalModel(false).withCloseClientOnStop(false));
-        operator.register(new RedisBackupReconciler(
-                client,
-                settings.injection(),
-                new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
-                new EventRecorder(client, clock, settings.operator()), clock),
- // The test writes results as a change of the status, which the controller must notice.
- controller -> controller.withGenerationAware(false));
+        operator = new Operator(overrider -> overrider
+                .withKubernetesClient(client)
+                .checkingCRDAndValidateLocalModel(false)
+                .withCloseClientOnStop(false));
+        operator.register(
+                new RedisBackupReconciler(
+                        client,
+                        settings.injection(),
+                        new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
+                        new EventRecorder(client, clock, settings.operator()),
+                        clock),
+                // The test writes results as a change of the status, which the controller must notice.
+                controller -> controller.withGenerationAware(false));
         operator.start();
     }
 
@@ -70,7 +81,8 @@ class RestoredBackupMockTest {
 
     @Test
     void failsIfVeleroRestoredItWithoutAResult() {
-        RedisBackupStatus status = create("old", Map.of(), Map.of("velero.io/restore-name", "shop")).getStatus();
+        RedisBackupStatus status = create("old", Map.of(), Map.of("velero.io/restore-name", "shop"))
+                .getStatus();
 
         assertThat(status.getPhase()).isEqualTo(BackupPhase.Failed);
         assertThat(status.getConditions().get(0).getReason()).isEqualTo("ResultUnknown");
@@ -92,17 +104,24 @@ class RestoredBackupMockTest {
         status.setPath("shop/shop/" + name + "-" + backup.getMetadata().getUid().substring(0, 8));
         backup.setStatus(status);
         client.resource(backup).updateStatus();
-        
+
         return await("the result is recorded")
                 .atMost(PATIENCE)
-                .until(() -> client.resource(backup).get(), found -> !found.getMetadata().getAnnotations().isEmpty());
+                .until(
+                        () -> client.resource(backup).get(),
+                        found -> !found.getMetadata().getAnnotations().isEmpty());
     }
 
     /** Returns the backup once it has a status. */
     private static RedisBackup create(String name, Map<String, String> annotations, Map<String, String> labels) {
         RedisBackup backup = Backups.byHand(name, "2026-12-01T00:00:00Z");
         backup.setStatus(null);
-        backup.setMetadata(new ObjectMetaBuilder().withNamespace("shop").withName(name).withAnnotations(annotations).withLabels(labels).build());
+        backup.setMetadata(new ObjectMetaBuilder()
+                .withNamespace("shop")
+                .withName(name)
+                .withAnnotations(annotations)
+                .withLabels(labels)
+                .build());
         client.resource(backup).create();
         return await(name + " has a status")
                 .atMost(PATIENCE)

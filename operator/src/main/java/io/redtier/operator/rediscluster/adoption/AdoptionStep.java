@@ -115,7 +115,7 @@ public final class AdoptionStep {
                 return failed(object, found, e);
             }
         }
-        events.normal(cluster, "Adopted", "adopted " + orphans.size() + " existing objects that had no owner");
+        events.normal(cluster, "Adopted", "adopted the existing objects that had no owner");
         return Optional.of(Outcome.WAIT);
     }
 

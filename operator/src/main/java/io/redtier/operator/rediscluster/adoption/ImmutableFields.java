@@ -17,7 +17,7 @@ final class ImmutableFields {
     /** Returns the values that the spec needs to match the existing pods, such as {@code spec.mode: Cluster}. */
     static List<String> required(FoundObjects found) {
         Optional<PodTemplateSpec> template = found.redisTemplate();
-        if (template.isEmpty() || found.isRunning()) {
+        if (template.isEmpty() || found.isRunning() || found.hasOwnConfiguration()) {
             return List.of();
         }
         RedisCluster cluster = found.cluster();

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.resources.AuthSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +27,19 @@ class AdoptableTest {
     }
 
     @Test
+    void adoptsEveryObjectOfARedisClusterWithExternalAccess() throws IOException {
+        String[] objects = Files.readString(Path.of("src/test/resources/golden/external.yaml")).split("(?m)^(?=---$)", -1);
+
+        assertThat(objects).hasSizeGreaterThan(10).allMatch(yaml -> Adoptable.is(Serialization.unmarshal(yaml), Specs.external()));
+    }
+
+    @Test
     void leavesAnObjectOfAnotherOwner() {
-        secret.getMetadata().setOwnerReferences(List.of(new OwnerReferenceBuilder().withKind("SealedSecret").withUid("other").build()));
+        secret.getMetadata()
+                .setOwnerReferences(List.of(new OwnerReferenceBuilder()
+                        .withKind("SealedSecret")
+                        .withUid("other")
+                        .build()));
 
         assertThat(Adoptable.is(secret, cluster)).isFalse();
     }

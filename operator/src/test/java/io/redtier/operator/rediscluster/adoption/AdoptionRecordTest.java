@@ -26,18 +26,21 @@ class AdoptionRecordTest {
     void aRestoredApprovalIsVoidUntilItIsSetAgain() {
         AdoptionRecord adopted = AdoptionRecord.of(objects.foundBy(approving("restored")), NOW);
         objects.configMap().getMetadata().getAnnotations().put(AdoptionRecord.ANNOTATION, adopted.text());
-        AdoptionRecord stored = AdoptionRecord.read(objects.foundBy(approving("restored"))).orElseThrow();
+        AdoptionRecord stored =
+                AdoptionRecord.read(objects.foundBy(approving("restored"))).orElseThrow();
 
         assertThat(approvalInEffect(stored, "restored")).isEmpty();
         assertThat(approvalInEffect(stored, "new")).isEqualTo("new");
-        assertThat(approvalInEffect(stored.withRemainingRequests(objects.successor("shop")), "restored")).isEqualTo("restored");
+        assertThat(approvalInEffect(stored.withRemainingRequests(objects.successor("shop")), "restored"))
+                .isEqualTo("restored");
     }
 
     @Test
     void ignoresAnUnreadableRecord() {
         objects.configMap().getMetadata().getAnnotations().put(AdoptionRecord.ANNOTATION, "{edited");
 
-        assertThat(AdoptionRecord.read(objects.foundBy(objects.successor("shop")))).isEmpty();
+        assertThat(AdoptionRecord.read(objects.foundBy(objects.successor("shop"))))
+                .isEmpty();
     }
 
     @Test
@@ -45,8 +48,10 @@ class AdoptionRecordTest {
         RedisCluster pending = promoting();
         RedisCluster promoted = promoting();
 
-        AdoptionRecord.of(found(pending, sourceRecord(Map.of("started-at", "then"))), NOW).removeRequests(pending);
-        AdoptionRecord.of(found(promoted, sourceRecord(Map.of("promoted-at", "then"))), NOW).removeRequests(promoted);
+        AdoptionRecord.of(found(pending, sourceRecord(Map.of("started-at", "then"))), NOW)
+                .removeRequests(pending);
+        AdoptionRecord.of(found(promoted, sourceRecord(Map.of("promoted-at", "then"))), NOW)
+                .removeRequests(promoted);
 
         assertThat(pending.getSpec().getSource().getPromote()).isNull();
         assertThat(promoted.getSpec().getSource().getPromote()).isNotNull();
@@ -75,16 +80,30 @@ class AdoptionRecordTest {
 
     private RedisCluster promoting() {
         RedisCluster cluster = objects.successor("staging");
-        cluster.getSpec().setSource(Serialization.unmarshal("{\"externalRedis\": \"old\", \"promote\": \"StopWrites\"}", SourceSpec.class));
+        cluster.getSpec()
+                .setSource(Serialization.unmarshal(
+                        "{\"externalRedis\": \"old\", \"promote\": \"StopWrites\"}", SourceSpec.class));
         return cluster;
     }
 
     private FoundObjects found(RedisCluster cluster, ConfigMap sourceRecord) {
-        Service relay = new ServiceBuilder().withNewMetadata().withName("shop-relay").endMetadata().withNewSpec().withClusterIP("10.0.0.2").endSpec().build();
+        Service relay = new ServiceBuilder()
+                .withNewMetadata()
+                .withName("shop-relay")
+                .endMetadata()
+                .withNewSpec()
+                .withClusterIP("10.0.0.2")
+                .endSpec()
+                .build();
         return new FoundObjects(cluster, List.of(objects.configMap(), sourceRecord, relay), List.of());
     }
 
     private static ConfigMap sourceRecord(Map<String, String> entries) {
-        return new ConfigMapBuilder().withNewMetadata().withName("shop-source").endMetadata().withData(entries).build();
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName("shop-source")
+                .endMetadata()
+                .withData(entries)
+                .build();
     }
 }

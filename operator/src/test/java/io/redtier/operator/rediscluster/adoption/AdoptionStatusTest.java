@@ -30,7 +30,8 @@ class AdoptionStatusTest {
     void recallsAnAutomaticUpgrade() {
         setStatus("update: {from: '7.0', version: 7.0.15, phase: Done}");
 
-        assertThat(adopt().getStatus().getUpdate()).isEqualTo(earlier.getStatus().getUpdate());
+        assertThat(adopt().getStatus().getUpdate())
+                .isEqualTo(earlier.getStatus().getUpdate());
     }
 
     @Test
@@ -53,7 +54,11 @@ class AdoptionStatusTest {
         RedisCluster cluster = adopt();
 
         assertThat(MeshMembership.of(cluster)).isEmpty();
-        assertThat(PasswordConsent.isGiven(cluster, ref, new SecretBuilder().withNewMetadata().endMetadata().build())).isFalse();
+        assertThat(PasswordConsent.isGiven(
+                        cluster,
+                        ref,
+                        new SecretBuilder().withNewMetadata().endMetadata().build()))
+                .isFalse();
     }
 
     private void setStatus(String yaml) {

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.adoption;
 import static io.redtier.operator.rediscluster.adoption.EarlierObjects.NEW_UID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.PodIdentity;
@@ -21,7 +22,8 @@ class FoundObjectsTest {
         objects.foundBy(cluster).identity(Optional.empty()).applyTo(cluster);
 
         assertThat(PodIdentity.of(cluster)).isEqualTo(new PodIdentity("c1", "c1"));
-        assertThat(EarlierObjects.of(cluster).set().getSpec()).isEqualTo(objects.set().getSpec());
+        assertThat(EarlierObjects.of(cluster).set().getSpec())
+                .isEqualTo(objects.set().getSpec());
     }
 
     @Test
@@ -39,8 +41,10 @@ class FoundObjectsTest {
     void readsTheObjectsOfVersionsWithoutAnIdentityFile() {
         objects.configMap().getData().remove(PodIdentity.FILE);
 
-        assertThat(objects.foundBy(objects.successor("shop")).identity(Optional.empty())).isEqualTo(new PodIdentity("c1", "c1"));
-        assertThat(objects.foundBy(objects.successor("staging")).identity(Optional.empty())).isEqualTo(new PodIdentity("c1", NEW_UID));
+        assertThat(objects.foundBy(objects.successor("shop")).identity(Optional.empty()))
+                .isEqualTo(new PodIdentity("c1", "c1"));
+        assertThat(objects.foundBy(objects.successor("staging")).identity(Optional.empty()))
+                .isEqualTo(new PodIdentity("c1", NEW_UID));
     }
 
     @Test
@@ -53,13 +57,18 @@ class FoundObjectsTest {
     @Test
     void namesTheImmutableFieldsThatDiffer() {
         RedisCluster other = Specs.persistent();
+ other.getMetadata().setUid(NEW_UID);
         other.getSpec().getAuth().setEnabled(false);
 
         assertThat(ImmutableFields.required(objects.foundBy(other)))
                 .containsExactly("spec.persistence.mode: None", "spec.auth.enabled: true");
-        assertThat(ImmutableFields.required(objects.foundBy(Specs.standalone()))).contains("spec.mode: Sentinel");
+        other.getSpec().setMode(Mode.Standalone);
+assertThat(ImmutableFields.required(objects.foundBy(other)))
+                .contains("spec.mode: Sentinel");
         for (RedisCluster same : List.of(Specs.standalone(), Specs.persistent(), Specs.sharded(), Specs.encrypted())) {
-            assertThat(ImmutableFields.required(EarlierObjects.of(same).foundBy(same))).isEmpty();
+            EarlierObjects earlier = EarlierObjects.of(same);
+assertThat(ImmutableFields.required(earlier.foundBy(earlier.successor("shop"))))
+                    .isEmpty();
         }
     }
 }
