@@ -38,7 +38,9 @@ public final class NodeIdentity {
                 more.run();
             }
             return new Answer(
-                    said, NodeIssues.of(said, text(ping), fullNodes.check(credentials.clusterUid(), pod.uid(), said)));
+                    said,
+                    NodeIssues.of(said, text(ping), fullNodes.check(credentials.clusterUid(), pod.uid(), said))
+                            .or(() -> ReplicaRequirement.check(said, pipeline)));
         }
     }
 
