@@ -59,7 +59,10 @@ record ClusterNodeQuery(
             return new ClusterNodeQuery(
                     said,
                     NodeIssues.of(
-                            said, NodeIdentity.text(ping), fullNodes.check(credentials.clusterUid(), pod.uid(), said)),
+                                    said,
+                                    NodeIdentity.text(ping),
+                                    fullNodes.check(credentials.clusterUid(), pod.uid(), said))
+                            .or(() -> ReplicaRequirement.check(said, pipeline)),
                     id,
                     ReplicationKey.fingerprint(ObservedNodeConfig.directives(key.get()), credentials.keyGeneration()),
                     text(state.get()).contains("cluster_state:ok"),
