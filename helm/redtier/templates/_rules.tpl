@@ -66,9 +66,10 @@ rules:
     resources: [serviceaccounts]
     verbs: [get]
   # What cert-manager is asked for by RedisClusters with spec.tls.certManager.
+  # Admission requires delete for changing the owner of a restored Certificate.
   - apiGroups: [cert-manager.io]
     resources: [certificates]
-    verbs: [create, patch]
+    verbs: [create, patch, delete]
   # The gateway for Redis clients outside Kubernetes, and the rate limit service.
   - apiGroups: [apps]
     resources: [deployments]

@@ -13,8 +13,13 @@ import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Following;
+<<<<<<< Updated upstream
 import io.redtier.operator.rediscluster.model.IsolationFencing;
+=======
+import io.redtier.operator.rediscluster.model.PodIdentity;
+>>>>>>> Stashed changes
 import io.redtier.operator.rediscluster.model.Restoration;
+import io.redtier.operator.rediscluster.model.UpgradeRecord;
 import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -37,6 +42,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
     /** The scripts, by the names under which pods find them. */
     public static final List<String> SCRIPTS = List.of(
             "common.sh",
+            "identity.sh",
             "volume.sh",
             "damaged-files.sh",
             "aof-holes.sh",
@@ -90,8 +96,10 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                 .editMetadata()
                 .addToAnnotations(config.notes())
                 .addToAnnotations(AppliedTopology.note(cluster))
+                .addToAnnotations(UpgradeRecord.annotations(cluster))
                 .endMetadata()
                 .addToData(NodeConfig.FILE, RedisConf.render(cluster, config.live()))
+                .addToData(PodIdentity.FILE, PodIdentity.file(cluster))
                 .addToData("sentinel.conf", SENTINEL_CONF + (tls ? TlsDirectives.ofSentinels() : ""))
                 .addToData("start.env", startEnvironment(cluster, dataPods));
         if (tls || config.notes().containsKey(TlsMove.SINCE)) {
