@@ -13,11 +13,8 @@ import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Following;
-<<<<<<< Updated upstream
 import io.redtier.operator.rediscluster.model.IsolationFencing;
-=======
 import io.redtier.operator.rediscluster.model.PodIdentity;
->>>>>>> Stashed changes
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.model.UpgradeRecord;
 import io.redtier.operator.rediscluster.plan.DownAfterStep;
