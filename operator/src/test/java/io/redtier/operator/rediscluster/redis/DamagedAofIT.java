@@ -88,11 +88,17 @@ class DamagedAofIT {
             jedis.set("before", "written");
             assertThat(pods.probe(POD, "ready", "redis")).isZero();
             assertThat(jedis.info("persistence")).contains("aof_rewrites:0");
+            jedis.bgrewriteaof();
+            jedis.set("while", "rewriting");
+            AofHoles.awaitPersistence(jedis, "aof_rewrite_in_progress:0");
+            jedis.set("before", "written again");
+            assertThat(pods.probe(POD, "ready", "redis")).isZero();
+            assertThat(jedis.info("persistence")).contains("aof_rewrites:1");
 
             AofHoles.make(pods, POD, jedis, "during", () -> {});
             jedis.set("after", "written");
             assertThat(pods.probe(POD, "ready", "redis")).isZero();
-            assertThat(jedis.info("persistence")).contains("aof_rewrites:2");
+            assertThat(jedis.info("persistence")).contains("aof_rewrites:3");
             AofHoles.awaitPersistence(jedis, "aof_rewrite_in_progress:0");
         }
         pods.kill(POD);
