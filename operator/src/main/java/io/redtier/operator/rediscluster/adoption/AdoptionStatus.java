@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RestoredStatus;
 import io.redtier.operator.acl.PasswordConsent;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
+import io.redtier.operator.rediscluster.model.IsolationFencing;
 import io.redtier.operator.rediscluster.model.UpgradeRecord;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.GitOpsConditions;
@@ -33,6 +34,7 @@ final class AdoptionStatus {
         List<StatusCondition> conditions = new ArrayList<>(List.of(ready, SECRETS_UNCHECKED));
         GitOpsConditions.of(Optional.of(ready), Optional.empty()).ifPresent(conditions::add);
         MeshMembership.condition(cluster).ifPresent(conditions::add);
+        IsolationFencing.condition(cluster).ifPresent(conditions::add);
         RedisClusterStatus status = copy(cluster);
         status.setPhase(Phase.Pending);
         status.setObservedGeneration(cluster.getMetadata().getGeneration());
