@@ -32,6 +32,8 @@ data:
     cluster-require-full-coverage no
     maxmemory 67108864
     maxmemory-policy noeviction
+  identity: |
+    shop c1 c1
   sentinel.conf: |
     # Rendered from the RedisCluster; the operator tells sentinels what to watch.
     protected-mode no

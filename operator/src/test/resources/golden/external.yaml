@@ -35,6 +35,8 @@ data:
     tls-key-file /etc/redtier/tls/tls.key
     tls-port 6379
     tls-replication yes
+  identity: |
+    shop c1 c1
   sentinel.conf: |
     # Rendered from the RedisCluster; the operator tells sentinels what to watch.
     protected-mode no

@@ -28,6 +28,8 @@ data:
     # From spec.memory, spec.cluster and spec.config; also set on running nodes.
     maxmemory 67108864
     maxmemory-policy noeviction
+  identity: |
+    shop c1 c1
   sentinel.conf: |
     # Rendered from the RedisCluster; the operator tells sentinels what to watch.
     protected-mode no
