@@ -19,6 +19,7 @@ import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.leaderelection.LeadershipAware;
 import io.redtier.operator.migration.Migration;
 import io.redtier.operator.rediscluster.PlanStep.Executed;
+import io.redtier.operator.rediscluster.adoption.AdoptionStep;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
@@ -73,6 +74,7 @@ import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
+import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.webhook.InjectionSettings;
 import java.time.Clock;
 import java.time.Duration;
@@ -184,6 +186,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private static final Duration AT_ONCE = Duration.ofMillis(1);
     private static final Duration IN_A_MOMENT = Duration.ofMillis(200);
 
+    private final AdoptionStep adoption;
     private final ObservationStep observation;
     private final ConfigStep config;
     private final ResourceStep resources;
@@ -224,6 +227,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             Migration migration,
             KubernetesClient client,
             NamespaceLimitsCache limits,
+            EventRecorder recorder,
             @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
         this.settings = operator.rediscluster();
         this.pace = new ReconciliationPace(settings.resync(), settings.retry());
@@ -231,6 +235,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.report = report;
         this.certificates = certificates;
         this.shares = new NamespaceShares(threads);
+        this.adoption = new AdoptionStep(memory, recorder, clock);
         PeakMeter peaks = new PeakMeter(memory, clock);
         PodTemplateCheck podTemplates = new PodTemplateCheck(memory, clock, settings.usersResync());
         this.observation = new ObservationStep(
@@ -278,6 +283,12 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     private UpdateControl<RedisCluster> steps(RedisCluster cluster, Context<RedisCluster> context) {
         sentinels.stopFollowingIfPaused(cluster);
+        AdoptionStep.Outcome adopted = adoption.apply(cluster, context);
+        adopted.status().ifPresent(status -> report.correct(cluster, status, context));
+        if (adopted.retryAfter().isPresent()) {
+            return UpdateControl.<RedisCluster>noUpdate()
+                    .rescheduleAfter(adopted.retryAfter().get());
+        }
         Optional<RecordStore> source = FollowStep.records(cluster, context);
         source.flatMap(records -> FollowStep.recall(cluster, records))
                 .ifPresent(status -> report.correct(cluster, status, context));
