@@ -200,7 +200,7 @@ public final class VolumeReplacement {
                 beingDeleted(last) + ", and the data has no other copy. It is lost when the pod is deleted or"
                         + " evicted. To keep the volume: kubectl patch pv " + volumes
                         + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'. Then bind it again as"
-                        + " docs/runbooks.md describes for " + LAST_COPY + ". "
+                        + " docs/troubleshooting.md describes for " + LAST_COPY + ". "
                         + (ClusterSpec.isSharded(cluster) && cluster.getSpec().getReplicas() == 0
                                 ? "Or set replicas: 1, and the operator moves the data to new volumes"
                                 : "Or save the data with a RedisBackup"),
