@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -21,10 +22,12 @@ import java.util.Optional;
 final class PlanStep {
 
     private final PlanExecution execution;
+    private final DiscardReport discards;
     private final StatusReport report;
 
-    PlanStep(PlanExecution execution, StatusReport report) {
+    PlanStep(PlanExecution execution, DiscardReport discards, StatusReport report) {
         this.execution = execution;
+        this.discards = discards;
         this.report = report;
     }
 
@@ -50,6 +53,7 @@ final class PlanStep {
                 cluster,
                 ClusterState.of(observed.error(), Rollout.of(cluster, context), observed.nodes(), observed.pods()),
                 context);
+        discards.update(cluster, observed.nodes().nodes());
         return done;
     }
 

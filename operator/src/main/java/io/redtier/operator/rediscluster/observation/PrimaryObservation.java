@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.operator.rediscluster.sentinel.EmptyReplicas;
+import java.util.stream.Stream;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RecordedEpoch;
@@ -55,7 +57,7 @@ final class PrimaryObservation {
                 Optional.empty(),
                 resizing,
                 scaleIn.podsNeeded(),
-                scaleIn.barred(),
+                Stream.concat(scaleIn.barred().stream(), EmptyReplicas.of(view, spec).stream()).collect(Collectors.toUnmodifiableSet()),
                 view.watches().anyMatch(Watch::failingOver),
                 groups,
                 currentSentinels(view),

@@ -82,7 +82,13 @@ public record NodeView(
             boolean copying,
             boolean unsaved,
             boolean valkey,
-            long linkDownMillis) {
+            long linkDownMillis,
+            WriteProgress progress) {
+
+        /** Creates the data of a node whose write progress is unknown. */
+        public Data(Role role, String replicationId, String previousReplicationId, long offset, long keys, String primaryHost, boolean linkUp, String version, boolean copying, boolean unsaved, boolean valkey, long linkDownMillis) {
+            this(role, replicationId, previousReplicationId, offset, keys, primaryHost, linkUp, version, copying, unsaved, valkey, linkDownMillis, WriteProgress.UNKNOWN);
+        }
 
         /** Returns the product and its version, such as {@code Redis 8.2.1}. */
         public String server() {

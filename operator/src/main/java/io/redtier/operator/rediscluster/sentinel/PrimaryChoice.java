@@ -208,6 +208,9 @@ final class PrimaryChoice {
         }
         List<NodeView> concerned = new ArrayList<>(candidates);
         concerned.addAll(unseen);
+        view.up().stream()
+                .filter(node -> node.isPrimary() && !node.isBlank() && !concerned.contains(node))
+                .forEach(concerned::add);
         // Who loads or ends will show what it holds, or be gone, in a moment.
         boolean isFinal = unseen.stream().noneMatch(node -> node.isUp() || node.state() == NodeView.State.LOADING);
         List<ApprovalRequest> approvals = new ArrayList<>();

@@ -1,0 +1,136 @@
+package io.redtier.operator.rediscluster.discard;
+
+import io.redtier.operator.rediscluster.plan.WriteProgress;
+import java.util.OptionalLong;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is known about the history of one primary. Immutable.
+ *
+ * @param uid of the pod
+ * @param last the node's data when it was last observed in this history
+ * @param lags what each other node lacks, by pod
+ * @param successor the pod that was promoted from this history; empty while none is known
+ * @param forkOffset where the successor's history branches off; negative while none is known
+ */
+record History(String uid, Data last, Map<String, UnreplicatedChanges> lags, String successor, long forkOffset, Sighting sighting) {
+
+    /** How the node was last observed. */
+    enum Sighting {
+        PRIMARY,
+        /** It did not answer, and may have accepted writes. */
+        UNREACHABLE,
+        /** It ran as a primary although it had a successor. */
+        REPLACED,
+        /** It was a replica already, and still had its own data. */
+        DEMOTED
+    }
+
+    static History of(NodeView primary) {
+        return new History(primary.uid(), primary.data(), Map.of(), "", -1, Sighting.PRIMARY);
+    }
+
+    History after(NodeView node, List<NodeView> nodes) {
+        List<NodeView> others = nodes.stream().filter(other -> other != node).toList();
+        Optional<NodeView> promoted = others.stream()
+                .filter(NodeView::isPrimary)
+                .filter(other -> other.data().previousReplicationId().equals(last.replicationId()))
+                .min(Comparator.comparingLong(other -> other.data().progress().forkOffset()));
+        long fork = promoted.map(other -> other.data().progress().forkOffset()).orElse(forkOffset);
+        String next = promoted.map(NodeView::pod).orElse(successor);
+        boolean seen = isIn(node) && isSameProcess(node);
+        Map<String, UnreplicatedChanges> counts = new HashMap<>();
+        for (NodeView other : others) {
+            Optional<Data> replica = Optional.of(other).filter(this::isIn).map(NodeView::data);
+            UnreplicatedChanges lag = lag(other.pod());
+            counts.put(other.pod(), seen ? lag.after(last, node.data(), replica) : lag.after(replica));
+        }
+        if (seen) {
+            Sighting now = !node.isPrimary() ? Sighting.DEMOTED : fork < 0 ? Sighting.PRIMARY : Sighting.REPLACED;
+            return new History(uid, node.data(), counts, next, fork, now);
+        }
+        boolean cutOff = node.state() == State.UNREACHABLE && node.uid().equals(uid) && !node.terminating() && sighting != Sighting.DEMOTED;
+        return new History(uid, last, counts, next, fork, cutOff ? Sighting.UNREACHABLE : sighting);
+    }
+
+    /** Returns whether the node has become a replica in another history. */
+    boolean isOverwritten(NodeView node) {
+        return node.isUp() && node.data().linkUp() && !isIn(node);
+    }
+
+    /** Returns whether the node is a primary again, with a new replication ID, and is not about to be demoted. */
+    boolean isContinuedBy(NodeView node, List<NodeView> nodes) {
+        return node.isPrimary()
+                && !(isIn(node) && isSameProcess(node))
+                && (forkOffset < 0
+                        || !node.data().previousReplicationId().isEmpty()
+                        || nodes.stream().anyMatch(other -> other.isInSyncWith(node)));
+    }
+
+    /**
+     * Returns what was lost when the node was overwritten.
+     *
+     * @param copied how many changes the node may have received from its new primary since the previous observation
+     */
+    Optional<Discard> discard(NodeView node, OptionalLong copied) {
+        // Only a partial resynchronization, which loses nothing, keeps the previous replication ID.
+        if (isSameProcess(node) && node.data().previousReplicationId().equals(last.replicationId())) {
+            return Optional.empty();
+        }
+        if (forkOffset < 0) {
+            return withoutSuccessor(node);
+        }
+        UnreplicatedChanges lag = lag(successor);
+        long bytes = Math.max(0, last.offset() - forkOffset);
+        long seen = bytes > 0 ? lag.count() : 0;
+        OptionalLong unseen = unseenChanges(node.data().progress(), lag);
+        long own = unseen.isPresent() && copied.isPresent() && (bytes > 0 || lag.exact() || sighting == Sighting.UNREACHABLE)
+                ? Math.max(0, unseen.getAsLong() - copied.getAsLong())
+                : 0;
+        boolean lost = own > 0 || bytes > 0 && lag.mayExist() || unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node);
+        OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)
+                ? OptionalLong.of(seen + unseen.getAsLong())
+                : OptionalLong.empty();
+        return lost ? Optional.of(new Discard(node.pod(), last.replicationId(), seen + own, most, bytes)) : Optional.empty();
+    }
+
+    /** Returns the changes since the node was last observed, without those that its successor is known to have. */
+    private OptionalLong unseenChanges(WriteProgress now, UnreplicatedChanges lag) {
+        if (sighting == Sighting.DEMOTED) {
+            return OptionalLong.of(0);
+        }
+        return now.continues(last.progress())
+                ? OptionalLong.of(Math.max(0, now.changes() - last.progress().changes() - lag.replicatedUnseen()))
+                : OptionalLong.empty();
+    }
+
+    private boolean mayHaveWrittenUnseen(NodeView node) {
+        return sighting == Sighting.UNREACHABLE || sighting == Sighting.PRIMARY && isSameProcess(node);
+    }
+
+    /** The new primary has restarted or has another origin, so the histories cannot be compared. */
+    private Optional<Discard> withoutSuccessor(NodeView node) {
+        boolean lost = sighting == Sighting.UNREACHABLE
+                || last.keys() > 0 && (isSameProcess(node) || lags.values().stream().anyMatch(lag -> lag.count() > 0));
+        return Optional.of(new Discard(node.pod(), last.replicationId(), 0, OptionalLong.empty(), 0)).filter(any -> lost);
+    }
+
+    private UnreplicatedChanges lag(String pod) {
+        return lags.getOrDefault(pod, UnreplicatedChanges.UNKNOWN);
+    }
+
+    private boolean isIn(NodeView node) {
+        return node.isUp() && node.data().replicationId().equals(last.replicationId());
+    }
+
+    private boolean isSameProcess(NodeView node) {
+        return node.data().progress().runId().equals(last.progress().runId());
+    }
+}

@@ -1,0 +1,59 @@
+package io.redtier.operator.rediscluster.status;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.discard.Discard;
+import io.redtier.operator.rediscluster.discard.Histories;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.status.EventRecorder;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+
+/** Reports discarded writes with a Warning Event and metrics. Thread-safe. */
+@ApplicationScoped
+public class DiscardReport {
+
+    private final Slot<Histories> histories;
+    private final EventRecorder recorder;
+    private final MeterRegistry registry;
+
+    public DiscardReport(ClusterMemory memory, EventRecorder recorder, MeterRegistry registry) {
+        this.histories = memory.slot();
+        this.recorder = recorder;
+        this.registry = registry;
+    }
+
+    /** Compares an observation of the Redis nodes with the previous observations, and reports what was discarded. */
+    public void update(RedisCluster cluster, List<NodeView> nodes) {
+        Histories now = histories.compute(
+                cluster.getMetadata().getUid(), (uid, before) -> (before == null ? Histories.NONE : before).after(nodes));
+        discards(cluster).increment(now.discards().size());
+        writes(cluster).increment((double) now.discards().stream().mapToLong(Discard::changes).sum());
+        now.discards().forEach(discard -> recorder.warning(cluster, "WritesDiscarded", discard.message()));
+    }
+
+    /** Unregisters the meters of a deleted RedisCluster. */
+    public void removeMetrics(RedisCluster cluster) {
+        registry.remove(discards(cluster));
+        registry.remove(writes(cluster));
+    }
+
+    private Counter discards(RedisCluster cluster) {
+        return counter(cluster, "redtier.rediscluster.discarded.histories", "Former primaries whose writes were discarded");
+    }
+
+    private Counter writes(RedisCluster cluster) {
+        return counter(cluster, "redtier.rediscluster.discarded.writes", "Discarded writes, as far as they were counted");
+    }
+
+    private Counter counter(RedisCluster cluster, String name, String description) {
+        return Counter.builder(name)
+                .description(description)
+                .tag("namespace", cluster.getMetadata().getNamespace())
+                .tag("name", cluster.getMetadata().getName())
+                .register(registry);
+    }
+}

@@ -1,0 +1,206 @@
+package io.redtier.operator.rediscluster.sentinel.accidents;
+
+import io.redtier.crds.rediscluster.Mode;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.sentinel.accidents.Pod.Machine;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** One seeded sequence of faults and user actions, followed by healing and a restart of every pod. Mutable. */
+final class Accidents {
+
+    private static final int HEALING_TICKS = 150;
+    /** The documented 5 s, in ticks. */
+    private static final int READY_DELAY = 2;
+
+    private final SplittableRandom random;
+    private final RedisCluster cluster;
+    private final Tier tier;
+    private final Operator operator;
+    private int wronglyReady;
+
+    Accidents(long seed) {
+        random = new SplittableRandom(seed);
+        boolean standalone = random.nextInt(10) == 0;
+        boolean persistent = random.nextInt(3) > 0;
+        cluster = persistent ? Specs.persistent() : Specs.sentinel();
+        cluster.getSpec().setMode(standalone ? Mode.Standalone : Mode.Sentinel);
+        cluster.getSpec().setReplicas(standalone ? 0 : random.nextInt(1, Tier.MOST_PODS));
+        cluster.getSpec().getSentinel().setDownAfter("5s");
+        cluster.getSpec().getSentinel().setFailoverTimeout("10s");
+        tier = new Tier(random.nextInt(2, 4), ClusterSpec.dataPods(cluster), persistent, standalone ? null : ClusterSpec.topology(cluster).settings());
+        operator = new Operator(tier, cluster);
+    }
+
+    /** Throws an {@link AssertionError} with the whole sequence if an invariant is violated. */
+    void run() {
+        tier.log(cluster.getSpec().getMode() + ", " + tier.size + " pods on " + tier.machines.size() + " Kubernetes nodes, persistent: " + ClusterSpec.isPersistent(cluster));
+        awaitHealthy();
+        for (int events = random.nextInt(3, 16); events > 0; events--) {
+            happen();
+            for (int ticks = pick(List.of(0, 0, 1, 2, 4, 8, 25)); ticks > 0; ticks--) {
+                tick();
+                if (random.nextInt(6) == 0) {
+                    approve();
+                }
+            }
+        }
+        heal();
+        for (Pod pod : tier.pods()) {
+            tier.log("restart " + pod.name);
+            if (pod instanceof RedisPod node && node.isPrimary()) {
+                operator.requestSwitchover();
+            }
+            pod.delete();
+            awaitHealthy();
+        }
+    }
+
+    private void happen() {
+        Machine machine = pick(tier.machines);
+        String onMachine = " Kubernetes node " + tier.machines.indexOf(machine);
+        switch (random.nextInt(20)) {
+            case 0, 1 -> toPod("crash", Pod::kill);
+            case 2 -> toPod("freeze", pod -> pod.frozen = pod.running);
+            case 3 -> act("resume all", () -> tier.pods().forEach(pod -> pod.frozen = false));
+            case 4, 5 -> toPod("delete", pod -> pod.terminating = true);
+            case 6, 7, 8 -> act("cut off" + onMachine, () -> machine.side = random.nextInt(1, 3));
+            case 9 -> act("power off" + onMachine, () -> powerOff(machine));
+            case 10, 11 -> act("restore" + onMachine, () -> restore(machine));
+            case 12 -> act("evict from" + onMachine, () -> on(machine).forEach(pod -> pod.terminating = true));
+            case 13 -> toPod("fill the disk of", this::fillDisk);
+            case 14 -> toPod("delete the volume of", Accidents::deleteVolume);
+            case 15 -> act("stop the operator", operator::stop);
+            case 16 -> act("start the operator", operator::start);
+            case 17 -> act("doom the operator", () -> operator.killAfter(random.nextInt(6)));
+            case 18 -> act("request a switchover", operator::requestSwitchover);
+            default -> scale();
+        }
+        tier.ledger.forgetDestroyed();
+    }
+
+    private void act(String what, Runnable action) {
+        tier.log(what);
+        action.run();
+    }
+
+    private void toPod(String what, Consumer<Pod> action) {
+        if (!tier.pods().isEmpty()) {
+            Pod pod = pick(tier.pods());
+            act(what + " " + pod.name, () -> action.accept(pod));
+        }
+    }
+
+    private List<Pod> on(Machine machine) {
+        return tier.pods().stream().filter(pod -> pod.machine == machine).toList();
+    }
+
+    private void powerOff(Machine machine) {
+        machine.off = true;
+        on(machine).forEach(Pod::kill);
+    }
+
+    private void restore(Machine machine) {
+        if (machine.off && random.nextBoolean()) {
+            tier.log("its pods get new addresses");
+            on(machine).forEach(pod -> pod.ip = tier.newId());
+        }
+        machine.off = false;
+        machine.side = 0;
+    }
+
+    private void fillDisk(Pod pod) {
+        if (pod instanceof RedisPod node && ClusterSpec.isPersistent(cluster)) {
+            node.diskFull = true;
+        }
+    }
+
+    private static void deleteVolume(Pod pod) {
+        if (pod instanceof RedisPod node && node.isManaged()) {
+            node.delete();
+            node.disk.clear();
+            node.diskFull = false;
+        }
+    }
+
+    private void scale() {
+        if (!tier.sentinels.isEmpty()) {
+            int replicas = random.nextInt(1, Tier.MOST_PODS);
+            act("set replicas to " + replicas, () -> cluster.getSpec().setReplicas(replicas));
+        }
+    }
+
+    private void approve() {
+        if (!operator.offers().isEmpty()) {
+            operator.approve(pick(operator.offers()));
+        }
+    }
+
+    private void heal() {
+        tier.log("heal everything");
+        tier.machines.forEach(this::restore);
+        tier.pods().forEach(pod -> pod.frozen = false);
+        for (RedisPod node : tier.nodes) {
+            node.diskFull = false;
+            node.sync();
+        }
+        if (random.nextBoolean()) {
+            operator.stop();
+            for (int i = 0; i < 15; i++) {
+                tick();
+            }
+        }
+        act("start the operator", operator::start);
+        awaitHealthy();
+    }
+
+    /** The administrator waits for a while, and then takes one of the actions that the status names. */
+    private void awaitHealthy() {
+        for (int ticks = 1; ticks <= HEALING_TICKS; ticks++) {
+            tick();
+            if (operator.state().filter(ClusterState::isHealthy).isPresent()) {
+                tier.ledger.verify(tier.nodes.get(operator.state().orElseThrow().primary().orElseThrow().ordinal()));
+                return;
+            }
+            if (ticks % 40 == 0) {
+                approve();
+            }
+        }
+        ClusterState state = operator.state().orElseThrow();
+        throw tier.failure("the RedisCluster does not become healthy: " + state.shortcomings() + state.plan().problems());
+    }
+
+    private void tick() {
+        tier.tick();
+        for (RedisPod node : tier.nodes) {
+            if (node.acceptsWrites() && hasClients(node) && random.nextInt(4) > 0) {
+                tier.write(node);
+            }
+        }
+        operator.reconcile();
+        boolean writable = tier.nodes.stream()
+                .anyMatch(node -> node.label.equals(Labels.PRIMARY) && node.answers(0) && node.acceptsWrites());
+        boolean ready = operator.state()
+                .filter(ClusterState::takesWrites)
+                .isPresent();
+        wronglyReady = ready && !writable ? wronglyReady + 1 : 0;
+        if (wronglyReady > READY_DELAY) {
+            throw tier.failure("Ready is True while writes fail");
+        }
+    }
+
+    /** Clients on every side find a primary through the Service or through a sentinel. */
+    private boolean hasClients(RedisPod node) {
+        return node.label.equals(Labels.PRIMARY)
+                || tier.sentinels.stream().anyMatch(one -> node.reaches(one) && one.primary.equals(node.ip));
+    }
+
+    private <T> T pick(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+}

@@ -1,0 +1,61 @@
+package io.redtier.operator.rediscluster.sentinel.accidents;
+
+/** A pod of the model and its process. Mutable. */
+abstract class Pod {
+
+    final String name;
+    final int ordinal;
+    final Machine machine;
+    String uid = "";
+    String ip = "";
+    boolean running;
+    boolean frozen;
+    boolean terminating;
+    /** Ticks for which the start script has waited. */
+    int gated;
+
+    /** A Kubernetes node. The operator and the API server are on side 0 of every partition. */
+    static final class Machine {
+        int side;
+        boolean off;
+    }
+
+    Pod(String name, int ordinal, Machine machine) {
+        this.name = name;
+        this.ordinal = ordinal;
+        this.machine = machine;
+    }
+
+    boolean exists() {
+        return !uid.isEmpty();
+    }
+
+    boolean isActive() {
+        return running && !frozen;
+    }
+
+    boolean answers(int side) {
+        return isActive() && machine.side == side;
+    }
+
+    boolean reaches(Pod other) {
+        return other != null && other.answers(machine.side);
+    }
+
+    boolean isManaged() {
+        return !machine.off && machine.side == 0;
+    }
+
+    void kill() {
+        running = false;
+        frozen = false;
+        gated = 0;
+    }
+
+    void delete() {
+        kill();
+        uid = "";
+        ip = "";
+        terminating = false;
+    }
+}

@@ -1,0 +1,50 @@
+package io.redtier.operator.rediscluster.sentinel.accidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random sequences of faults and user actions in Sentinel and Standalone mode, while clients write on every side.
+ *
+ * <ul>
+ *   <li>While a copy survives, a write that all replicas confirmed is lost only if an approval said so. An approved
+ *       election is final. Discarded writes are reported.
+ *   <li>The RedisCluster becomes healthy, at the latest after an approval that the status offers.
+ *   <li>Ready does not stay True while clients on the operator's side cannot write.
+ * </ul>
+ *
+ * <p>{@code -Daccidents.seeds=N} runs the first N seeds. {@code -Daccidents.seed=S} runs one and shows its sequence.
+ */
+class SentinelAccidentsTest {
+
+    @Test
+    void randomAccidentsKeepTheInvariants() {
+        Long only = Long.getLong("accidents.seed");
+        if (only != null) {
+            new Accidents(only).run();
+            return;
+        }
+        Map<String, List<Long>> seedsByViolation = new TreeMap<>();
+        LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 100)).forEach(seed -> {
+            try {
+                new Accidents(seed).run();
+            } catch (AssertionError e) {
+                String violation = e.getMessage().split("[\n:{]", 2)[0];
+                if (seedsByViolation.getOrDefault(violation, List.of()).size() < 3) {
+                    System.out.println("Seed " + seed + ": " + e.getMessage());
+                }
+                seedsByViolation.computeIfAbsent(violation, any -> new ArrayList<>()).add(seed);
+            }
+        });
+        assertThat(seedsByViolation.entrySet())
+                .withFailMessage(() -> "Repeat one of these seeds with -Daccidents.seed:\n"
+                        + String.join("\n", seedsByViolation.entrySet().stream().map(Object::toString).toList()))
+                .isEmpty();
+    }
+}
