@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -13,6 +12,7 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import java.util.List;

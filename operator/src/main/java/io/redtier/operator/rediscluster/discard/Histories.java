@@ -1,11 +1,11 @@
 package io.redtier.operator.rediscluster.discard;
 
-import java.util.OptionalLong;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Follows the history of each primary until the node has copied a successor. Start with {@link #NONE}, and pass each

@@ -1,15 +1,15 @@
 package io.redtier.operator.rediscluster.discard;
 
-import io.redtier.operator.rediscluster.plan.WriteProgress;
-import java.util.OptionalLong;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What is known about the history of one primary. Immutable.
@@ -20,7 +20,13 @@ import java.util.Optional;
  * @param successor the pod that was promoted from this history; empty while none is known
  * @param forkOffset where the successor's history branches off; negative while none is known
  */
-record History(String uid, Data last, Map<String, UnreplicatedChanges> lags, String successor, long forkOffset, Sighting sighting) {
+record History(
+        String uid,
+        Data last,
+        Map<String, UnreplicatedChanges> lags,
+        String successor,
+        long forkOffset,
+        Sighting sighting) {
 
     /** How the node was last observed. */
     enum Sighting {
@@ -56,7 +62,11 @@ record History(String uid, Data last, Map<String, UnreplicatedChanges> lags, Str
             Sighting now = !node.isPrimary() ? Sighting.DEMOTED : fork < 0 ? Sighting.PRIMARY : Sighting.REPLACED;
             return new History(uid, node.data(), counts, next, fork, now);
         }
-        boolean cutOff = node.state() == State.UNREACHABLE && node.uid().equals(uid) && !node.terminating() && sighting != Sighting.DEMOTED;
+        // A terminating primary that already has a successor has handed over.
+        boolean cutOff = node.state() == State.UNREACHABLE
+                && node.uid().equals(uid)
+                && (!node.terminating() || fork < 0)
+                && sighting != Sighting.DEMOTED;
         return new History(uid, last, counts, next, fork, cutOff ? Sighting.UNREACHABLE : sighting);
     }
 
@@ -91,14 +101,18 @@ record History(String uid, Data last, Map<String, UnreplicatedChanges> lags, Str
         long bytes = Math.max(0, last.offset() - forkOffset);
         long seen = bytes > 0 ? lag.count() : 0;
         OptionalLong unseen = unseenChanges(node.data().progress(), lag);
-        long own = unseen.isPresent() && copied.isPresent() && (bytes > 0 || lag.exact() || sighting == Sighting.UNREACHABLE)
+        long own = unseen.isPresent()
+                        && copied.isPresent()
+                        && (bytes > 0 || lag.exact() || sighting == Sighting.UNREACHABLE)
                 ? Math.max(0, unseen.getAsLong() - copied.getAsLong())
                 : 0;
         boolean lost = own > 0 || bytes > 0 && lag.mayExist() || unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node);
         OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)
                 ? OptionalLong.of(seen + unseen.getAsLong())
                 : OptionalLong.empty();
-        return lost ? Optional.of(new Discard(node.pod(), last.replicationId(), seen + own, most, bytes)) : Optional.empty();
+        return lost
+                ? Optional.of(new Discard(node.pod(), last.replicationId(), seen + own, most, bytes))
+                : Optional.empty();
     }
 
     /** Returns the changes since the node was last observed, without those that its successor is known to have. */
@@ -118,8 +132,10 @@ record History(String uid, Data last, Map<String, UnreplicatedChanges> lags, Str
     /** The new primary has restarted or has another origin, so the histories cannot be compared. */
     private Optional<Discard> withoutSuccessor(NodeView node) {
         boolean lost = sighting == Sighting.UNREACHABLE
-                || last.keys() > 0 && (isSameProcess(node) || lags.values().stream().anyMatch(lag -> lag.count() > 0));
-        return Optional.of(new Discard(node.pod(), last.replicationId(), 0, OptionalLong.empty(), 0)).filter(any -> lost);
+                || last.keys() > 0
+                        && (isSameProcess(node) || lags.values().stream().anyMatch(UnreplicatedChanges::mayExist));
+        return Optional.of(new Discard(node.pod(), last.replicationId(), 0, OptionalLong.empty(), 0))
+                .filter(any -> lost);
     }
 
     private UnreplicatedChanges lag(String pod) {

@@ -1,7 +1,5 @@
 package io.redtier.operator.rediscluster.observation;
 
-import io.redtier.operator.rediscluster.sentinel.EmptyReplicas;
-import java.util.stream.Stream;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RecordedEpoch;
@@ -14,6 +12,7 @@ import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.operator.rediscluster.sentinel.EmptyReplicas;
 import io.redtier.operator.rediscluster.sentinel.Planner;
 import io.redtier.operator.rediscluster.sentinel.ScaleIn;
 import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the observation of a RedisCluster that has a single primary. Stateless. */
 final class PrimaryObservation {
@@ -57,7 +57,8 @@ final class PrimaryObservation {
                 Optional.empty(),
                 resizing,
                 scaleIn.podsNeeded(),
-                Stream.concat(scaleIn.barred().stream(), EmptyReplicas.of(view, spec).stream()).collect(Collectors.toUnmodifiableSet()),
+                Stream.concat(scaleIn.barred().stream(), EmptyReplicas.of(view, spec).stream())
+                        .collect(Collectors.toUnmodifiableSet()),
                 view.watches().anyMatch(Watch::failingOver),
                 groups,
                 currentSentinels(view),

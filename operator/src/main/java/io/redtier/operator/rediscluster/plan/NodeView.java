@@ -86,8 +86,33 @@ public record NodeView(
             WriteProgress progress) {
 
         /** Creates the data of a node whose write progress is unknown. */
-        public Data(Role role, String replicationId, String previousReplicationId, long offset, long keys, String primaryHost, boolean linkUp, String version, boolean copying, boolean unsaved, boolean valkey, long linkDownMillis) {
-            this(role, replicationId, previousReplicationId, offset, keys, primaryHost, linkUp, version, copying, unsaved, valkey, linkDownMillis, WriteProgress.UNKNOWN);
+        public Data(
+                Role role,
+                String replicationId,
+                String previousReplicationId,
+                long offset,
+                long keys,
+                String primaryHost,
+                boolean linkUp,
+                String version,
+                boolean copying,
+                boolean unsaved,
+                boolean valkey,
+                long linkDownMillis) {
+            this(
+                    role,
+                    replicationId,
+                    previousReplicationId,
+                    offset,
+                    keys,
+                    primaryHost,
+                    linkUp,
+                    version,
+                    copying,
+                    unsaved,
+                    valkey,
+                    linkDownMillis,
+                    WriteProgress.UNKNOWN);
         }
 
         /** Returns the product and its version, such as {@code Redis 8.2.1}. */

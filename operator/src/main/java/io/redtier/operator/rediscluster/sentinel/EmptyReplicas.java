@@ -16,7 +16,9 @@ public final class EmptyReplicas {
     public static List<String> of(ClusterView view, TopologySpec spec) {
         return view.wasFormed() && view.nodes().stream().anyMatch(node -> mayHoldData(node, spec))
                 ? view.up().stream()
-                        .filter(node -> node.isBlank() && !node.isPrimary() && !node.data().linkUp())
+                        .filter(node -> node.isBlank()
+                                && !node.isPrimary()
+                                && !node.data().linkUp())
                         .map(NodeView::pod)
                         .toList()
                 : List.of();

@@ -29,9 +29,11 @@ public class DiscardReport {
     /** Compares an observation of the Redis nodes with the previous observations, and reports what was discarded. */
     public void update(RedisCluster cluster, List<NodeView> nodes) {
         Histories now = histories.compute(
-                cluster.getMetadata().getUid(), (uid, before) -> (before == null ? Histories.NONE : before).after(nodes));
+                cluster.getMetadata().getUid(),
+                (uid, before) -> (before == null ? Histories.NONE : before).after(nodes));
         discards(cluster).increment(now.discards().size());
-        writes(cluster).increment((double) now.discards().stream().mapToLong(Discard::changes).sum());
+        writes(cluster).increment((double)
+                now.discards().stream().mapToLong(Discard::changes).sum());
         now.discards().forEach(discard -> recorder.warning(cluster, "WritesDiscarded", discard.message()));
     }
 
@@ -42,11 +44,13 @@ public class DiscardReport {
     }
 
     private Counter discards(RedisCluster cluster) {
-        return counter(cluster, "redtier.rediscluster.discarded.histories", "Former primaries whose writes were discarded");
+        return counter(
+                cluster, "redtier.rediscluster.discarded.histories", "Former primaries whose writes were discarded");
     }
 
     private Counter writes(RedisCluster cluster) {
-        return counter(cluster, "redtier.rediscluster.discarded.writes", "Discarded writes, as far as they were counted");
+        return counter(
+                cluster, "redtier.rediscluster.discarded.writes", "Discarded writes, as far as they were counted");
     }
 
     private Counter counter(RedisCluster cluster, String name, String description) {

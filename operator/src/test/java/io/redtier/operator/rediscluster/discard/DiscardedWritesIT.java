@@ -42,7 +42,8 @@ class DiscardedWritesIT {
         follow(successor, "shop-0");
         observe(true);
         write(old, 7);
-        await().until(() -> successor.dbSize() == 7 && data(successor).offset() == data(old).offset());
+        await().until(() ->
+                successor.dbSize() == 7 && data(successor).offset() == data(old).offset());
         observe(true);
     }
 
@@ -122,7 +123,9 @@ class DiscardedWritesIT {
 
         overwrite();
 
-        assertThat(data(old).previousReplicationId()).as("after a full resynchronization").isEmpty();
+        assertThat(data(old).previousReplicationId())
+                .as("after a full resynchronization")
+                .isEmpty();
         assertThat(discards).isEmpty();
     }
 
@@ -157,7 +160,8 @@ class DiscardedWritesIT {
     }
 
     private NodeView view(int ordinal, State state, Data data) {
-        return new NodeView("shop-" + ordinal, ordinal, "u" + ordinal, pods.ip("shop-" + ordinal), state, false, "", data);
+        return new NodeView(
+                "shop-" + ordinal, ordinal, "u" + ordinal, pods.ip("shop-" + ordinal), state, false, "", data);
     }
 
     private static Data data(Jedis node) {

@@ -33,13 +33,18 @@ final class Accidents {
         cluster.getSpec().setReplicas(standalone ? 0 : random.nextInt(1, Tier.MOST_PODS));
         cluster.getSpec().getSentinel().setDownAfter("5s");
         cluster.getSpec().getSentinel().setFailoverTimeout("10s");
-        tier = new Tier(random.nextInt(2, 4), ClusterSpec.dataPods(cluster), persistent, standalone ? null : ClusterSpec.topology(cluster).settings());
+        tier = new Tier(
+                random.nextInt(2, 4),
+                ClusterSpec.dataPods(cluster),
+                persistent,
+                standalone ? null : ClusterSpec.topology(cluster).settings());
         operator = new Operator(tier, cluster);
     }
 
     /** Throws an {@link AssertionError} with the whole sequence if an invariant is violated. */
     void run() {
-        tier.log(cluster.getSpec().getMode() + ", " + tier.size + " pods on " + tier.machines.size() + " Kubernetes nodes, persistent: " + ClusterSpec.isPersistent(cluster));
+        tier.log(cluster.getSpec().getMode() + ", " + tier.size + " pods on " + tier.machines.size()
+                + " Kubernetes nodes, persistent: " + ClusterSpec.isPersistent(cluster));
         awaitHealthy();
         for (int events = random.nextInt(3, 16); events > 0; events--) {
             happen();
@@ -164,7 +169,8 @@ final class Accidents {
         for (int ticks = 1; ticks <= HEALING_TICKS; ticks++) {
             tick();
             if (operator.state().filter(ClusterState::isHealthy).isPresent()) {
-                tier.ledger.verify(tier.nodes.get(operator.state().orElseThrow().primary().orElseThrow().ordinal()));
+                tier.ledger.verify(tier.nodes.get(
+                        operator.state().orElseThrow().primary().orElseThrow().ordinal()));
                 return;
             }
             if (ticks % 40 == 0) {
@@ -172,7 +178,8 @@ final class Accidents {
             }
         }
         ClusterState state = operator.state().orElseThrow();
-        throw tier.failure("the RedisCluster does not become healthy: " + state.shortcomings() + state.plan().problems());
+        throw tier.failure("the RedisCluster does not become healthy: " + state.shortcomings()
+                + state.plan().problems());
     }
 
     private void tick() {
@@ -185,9 +192,7 @@ final class Accidents {
         operator.reconcile();
         boolean writable = tier.nodes.stream()
                 .anyMatch(node -> node.label.equals(Labels.PRIMARY) && node.answers(0) && node.acceptsWrites());
-        boolean ready = operator.state()
-                .filter(ClusterState::takesWrites)
-                .isPresent();
+        boolean ready = operator.state().filter(ClusterState::takesWrites).isPresent();
         wronglyReady = ready && !writable ? wronglyReady + 1 : 0;
         if (wronglyReady > READY_DELAY) {
             throw tier.failure("Ready is True while writes fail");

@@ -42,7 +42,9 @@ final class Ledger {
         promised.set(write);
     }
 
+    /** The operator cannot tell that a node was overwritten if the node is promoted before it is observed again. */
     void leads(RedisPod node) {
+        unreported.remove(node.name);
         eraByAddress.put(node.ip, node.era);
     }
 
@@ -70,7 +72,8 @@ final class Ledger {
      */
     void redirectedWithoutOperator(RedisPod node) {
         boolean witnessed = tier.sentinels.stream()
-                .anyMatch(sentinel -> sentinel.watches() && node.reaches(sentinel) && eraOf(sentinel.primary) >= node.era);
+                .anyMatch(sentinel ->
+                        sentinel.watches() && node.reaches(sentinel) && eraOf(sentinel.primary) >= node.era);
         if (!witnessed && !(node.isPrimary() && node.answers(0) && observed.contains(node.history))) {
             afterApproval.andNot(node.memory);
         }
@@ -95,7 +98,8 @@ final class Ledger {
             tier.log(node.name + " copies " + source.name + " and drops " + dropped);
         }
         dropped.andNot(surviving());
-        if (dropped.stream().anyMatch(write -> afterApproval.get(write) && writes.get(write).era() > source.era)) {
+        if (dropped.stream()
+                .anyMatch(write -> afterApproval.get(write) && writes.get(write).era() > source.era)) {
             throw tier.failure("an earlier primary has overwritten the approved primary");
         }
         if (dropped.intersects(promised)) {
@@ -116,7 +120,10 @@ final class Ledger {
     void report(Discard discard) {
         tier.log("WritesDiscarded " + discard);
         unreported.remove(discard.pod());
-        BitSet held = copies(tier.nodes.stream().filter(node -> node.name.equals(discard.pod())).findFirst().orElseThrow());
+        BitSet held = copies(tier.nodes.stream()
+                .filter(node -> node.name.equals(discard.pod()))
+                .findFirst()
+                .orElseThrow());
         long lost = 0;
         for (int write = 0; write < writes.size(); write++) {
             lost += !held.get(write) && writes.get(write).history().equals(discard.replicationId()) ? 1 : 0;

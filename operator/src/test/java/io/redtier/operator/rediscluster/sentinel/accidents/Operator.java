@@ -10,6 +10,7 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Configure;
@@ -18,7 +19,6 @@ import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.plan.Step.Promote;
 import io.redtier.operator.rediscluster.plan.Step.Replicate;
 import io.redtier.operator.rediscluster.plan.Step.Reset;
-import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import java.util.HashMap;
@@ -82,8 +82,12 @@ final class Operator {
         String[] halves = offer.what().split(";", 2);
         boolean election = halves[0].startsWith("make");
         List<RedisPod> named = named(halves[0]);
-        RedisPod loser = named.stream().filter(node -> halves[0].startsWith("let " + node.name)).findFirst().orElse(null);
-        RedisPod winner = named.stream().filter(node -> node != loser).findFirst().orElseThrow();
+        RedisPod loser = named.stream()
+                .filter(node -> halves[0].startsWith("let " + node.name))
+                .findFirst()
+                .orElse(null);
+        RedisPod winner =
+                named.stream().filter(node -> node != loser).findFirst().orElseThrow();
         tier.ledger.approve(winner, election ? named(halves[1]) : List.of(loser), election);
         reconcile();
     }
@@ -97,7 +101,8 @@ final class Operator {
         if (running) {
             ClusterObservation found = observe();
             if (found.plan().steps().isEmpty() && found.plan().problems().isEmpty()) {
-                found.groups().forEach(group -> group.handover().apply("requested").ifPresent(this::execute));
+                found.groups()
+                        .forEach(group -> group.handover().apply("requested").ifPresent(this::execute));
             }
         }
     }
@@ -111,10 +116,13 @@ final class Operator {
         histories = histories.after(found.nodes());
         histories.discards().forEach(tier.ledger::report);
         found.nodes().stream().filter(NodeView::isPrimary).forEach(node -> tier.ledger.observe(pod(node)));
-        Set<String> ready = found.nodes().stream().filter(NodeView::isUp).map(NodeView::pod).collect(Collectors.toSet());
+        Set<String> ready =
+                found.nodes().stream().filter(NodeView::isUp).map(NodeView::pod).collect(Collectors.toSet());
         state = new ClusterState(Optional.empty(), null, found, ready, Optional.empty(), Optional.empty());
         tier.size = found.dataPods();
-        found.nodes().stream().filter(NodeView::isUp).forEach(node -> pod(node).barred = found.barred().contains(node.pod()));
+        found.nodes().stream()
+                .filter(NodeView::isUp)
+                .forEach(node -> pod(node).barred = found.barred().contains(node.pod()));
         cluster.getStatus().setPrimaryEpoch(RecordedEpoch.next(cluster, plan));
         state.primary().ifPresent(primary -> {
             lastPrimary = primary.pod();
@@ -133,8 +141,14 @@ final class Operator {
     private ClusterObservation observe() {
         int wanted = Math.max(tier.size, ClusterSpec.dataPods(cluster));
         ClusterView view = new ClusterView(
-                tier.nodes.stream().filter(node -> node.exists() || node.ordinal < wanted).map(RedisPod::view).toList(),
-                tier.sentinels.stream().filter(Pod::exists).map(SentinelPod::view).toList(),
+                tier.nodes.stream()
+                        .filter(node -> node.exists() || node.ordinal < wanted)
+                        .map(RedisPod::view)
+                        .toList(),
+                tier.sentinels.stream()
+                        .filter(Pod::exists)
+                        .map(SentinelPod::view)
+                        .toList(),
                 lastPrimary,
                 lastPrimaryIp);
         return ClusterObservation.of(cluster, view, tier.size);
@@ -157,7 +171,9 @@ final class Operator {
             Watch watch = reset.sentinel().watch().orElseThrow();
             pod(reset.sentinel()).monitor(watch.ip(), watch.settings(), watch.configEpoch());
         } else if (step instanceof Switchover switchover) {
-            if (switchover.replicas().stream().allMatch(replica -> replica.data().offset() >= switchover.primary().data().offset())) {
+            if (switchover.replicas().stream()
+                    .allMatch(replica -> replica.data().offset()
+                            >= switchover.primary().data().offset())) {
                 tier.switchOver(pod(switchover.primary()), pod(switchover.sentinel()));
             }
         } else {
@@ -170,6 +186,9 @@ final class Operator {
     }
 
     private SentinelPod pod(SentinelView sentinel) {
-        return tier.sentinels.stream().filter(pod -> pod.name.equals(sentinel.pod())).findFirst().orElseThrow();
+        return tier.sentinels.stream()
+                .filter(pod -> pod.name.equals(sentinel.pod()))
+                .findFirst()
+                .orElseThrow();
     }
 }

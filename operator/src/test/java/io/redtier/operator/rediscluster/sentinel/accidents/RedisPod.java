@@ -158,12 +158,25 @@ final class RedisPod extends Pod {
                 : answers(0) ? State.UP : !running && isManaged() ? State.DOWN : State.UNREACHABLE;
         Optional<NodeIssue> issue = Optional.of(new NodeIssue("DiskWritesFailing", "rejects writes"))
                 .filter(any -> diskFull && state == State.UP);
-        return new NodeView(name, ordinal, uid, ip, state, terminating, label, state == State.UP ? data() : Data.NONE, issue);
+        return new NodeView(
+                name, ordinal, uid, ip, state, terminating, label, state == State.UP ? data() : Data.NONE, issue);
     }
 
     private Data data() {
         long downMillis = linked || isPrimary() ? 0 : unlinked == NEVER ? Long.MAX_VALUE : unlinked * Tier.TICK_MILLIS;
-        return new Data(role, history, previous, offset, memory.cardinality(), follows, linked, "7.0.15", false, diskFull, false, downMillis,
+        return new Data(
+                role,
+                history,
+                previous,
+                offset,
+                memory.cardinality(),
+                follows,
+                linked,
+                "7.0.15",
+                false,
+                diskFull,
+                false,
+                downMillis,
                 new WriteProgress(fork, changes, runId, 0));
     }
 

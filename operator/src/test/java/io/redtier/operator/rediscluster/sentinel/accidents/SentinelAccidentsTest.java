@@ -39,12 +39,18 @@ class SentinelAccidentsTest {
                 if (seedsByViolation.getOrDefault(violation, List.of()).size() < 3) {
                     System.out.println("Seed " + seed + ": " + e.getMessage());
                 }
-                seedsByViolation.computeIfAbsent(violation, any -> new ArrayList<>()).add(seed);
+                seedsByViolation
+                        .computeIfAbsent(violation, any -> new ArrayList<>())
+                        .add(seed);
             }
         });
         assertThat(seedsByViolation.entrySet())
                 .withFailMessage(() -> "Repeat one of these seeds with -Daccidents.seed:\n"
-                        + String.join("\n", seedsByViolation.entrySet().stream().map(Object::toString).toList()))
+                        + String.join(
+                                "\n",
+                                seedsByViolation.entrySet().stream()
+                                        .map(Object::toString)
+                                        .toList()))
                 .isEmpty();
     }
 }

@@ -94,7 +94,10 @@ final class SentinelPod extends Pod {
     /** Hello messages go to the known sentinels, and through every monitored Redis node. */
     void sendHello() {
         for (SentinelPod other : tier.sentinels) {
-            if (other != this && other.watches() && reaches(other) && (others.contains(other.ip) || sharesNode(other))) {
+            if (other != this
+                    && other.watches()
+                    && reaches(other)
+                    && (others.contains(other.ip) || sharesNode(other))) {
                 other.others.add(ip);
                 other.currentEpoch = Math.max(other.currentEpoch, currentEpoch);
                 if (other.epoch < epoch) {
@@ -138,7 +141,8 @@ final class SentinelPod extends Pod {
             return;
         }
         long attempt = ++currentEpoch;
-        List<SentinelPod> votes = voters.stream().filter(other -> other.currentEpoch <= attempt).toList();
+        List<SentinelPod> votes =
+                voters.stream().filter(other -> other.currentEpoch <= attempt).toList();
         votes.forEach(other -> {
             other.currentEpoch = attempt;
             other.nextAttempt = 2 * FAILOVER_TIMEOUT;
@@ -183,10 +187,12 @@ final class SentinelPod extends Pod {
     void reconfigure() {
         RedisPod leader = tier.at(primary);
         boolean sane = reaches(leader) && leader.isPrimary() && downTicks() == 0;
-        List<RedisPod> wrong = known().filter(node -> !node.follows.equals(primary)).toList();
+        List<RedisPod> wrong =
+                known().filter(node -> !node.follows.equals(primary)).toList();
         astray.keySet().removeIf(address -> wrong.stream().noneMatch(node -> node.ip.equals(address)));
         for (RedisPod node : wrong) {
-            if (astray.merge(node.ip, 1, Integer::sum) > (node.isPrimary() ? CONVERT_AFTER : FAILOVER_TIMEOUT) && sane) {
+            if (astray.merge(node.ip, 1, Integer::sum) > (node.isPrimary() ? CONVERT_AFTER : FAILOVER_TIMEOUT)
+                    && sane) {
                 order(node, primary);
             }
         }
@@ -203,7 +209,15 @@ final class SentinelPod extends Pod {
     }
 
     private Watch watch() {
-        return new Watch(primary, epoch, settings, downTicks() > 0, false, downTicks() * Tier.TICK_MILLIS, Set.copyOf(others), Set.copyOf(replicas),
+        return new Watch(
+                primary,
+                epoch,
+                settings,
+                downTicks() > 0,
+                false,
+                downTicks() * Tier.TICK_MILLIS,
+                Set.copyOf(others),
+                Set.copyOf(replicas),
                 candidates()
                         .filter(node -> node.role == Role.REPLICA && node.linked)
                         .map(node -> node.ip)

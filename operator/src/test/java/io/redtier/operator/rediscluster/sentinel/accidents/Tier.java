@@ -39,7 +39,8 @@ final class Tier {
 
     /** @param settings null in Standalone mode */
     Tier(int machineCount, int size, boolean persistent, SentinelSettings settings) {
-        this.machines = IntStream.range(0, machineCount).mapToObj(i -> new Machine()).toList();
+        this.machines =
+                IntStream.range(0, machineCount).mapToObj(i -> new Machine()).toList();
         this.size = size;
         this.settings = settings;
         for (int i = 0; i < (settings == null ? 1 : MOST_PODS); i++) {
@@ -65,7 +66,9 @@ final class Tier {
     }
 
     List<Pod> pods() {
-        return Stream.<Pod>concat(nodes.stream(), sentinels.stream()).filter(Pod::exists).toList();
+        return Stream.<Pod>concat(nodes.stream(), sentinels.stream())
+                .filter(Pod::exists)
+                .toList();
     }
 
     void tick() {
@@ -75,7 +78,8 @@ final class Tier {
         ledger.forgetDestroyed();
         sentinels.stream().filter(Tier::isStarting).forEach(this::start);
         nodes.stream().filter(Tier::isStarting).forEach(this::start);
-        List<SentinelPod> watching = sentinels.stream().filter(SentinelPod::watches).toList();
+        List<SentinelPod> watching =
+                sentinels.stream().filter(SentinelPod::watches).toList();
         watching.forEach(SentinelPod::queryPrimary);
         watching.forEach(SentinelPod::sendHello);
         watching.forEach(SentinelPod::failOverIfNeeded);
@@ -117,7 +121,8 @@ final class Tier {
 
     /** As start-redis.sh. */
     private void start(RedisPod node) {
-        boolean named = namingPrimary(node).filter(one -> one.primary.equals(node.ip)).isPresent();
+        boolean named =
+                namingPrimary(node).filter(one -> one.primary.equals(node.ip)).isPresent();
         if (!named || ++node.gated >= GATE_TICKS) {
             node.start(newId(), sentinels.isEmpty() ? Role.PRIMARY : Role.PARKED);
         }
@@ -140,9 +145,15 @@ final class Tier {
 
     /** As named_primary of common.sh: if a majority agrees, returns the sentinel with the latest epoch. */
     private Optional<SentinelPod> namingPrimary(Pod from) {
-        List<SentinelPod> answering = sentinels.stream().filter(one -> one.watches() && from.reaches(one)).toList();
+        List<SentinelPod> answering = sentinels.stream()
+                .filter(one -> one.watches() && from.reaches(one))
+                .toList();
         return answering.stream()
-                .filter(one -> 2 * answering.stream().filter(other -> other.primary.equals(one.primary)).count() > sentinels.size())
+                .filter(one -> 2
+                                * answering.stream()
+                                        .filter(other -> other.primary.equals(one.primary))
+                                        .count()
+                        > sentinels.size())
                 .findFirst()
                 .map(majority -> answering.stream()
                         .filter(one -> one.epoch > majority.epoch)
@@ -172,7 +183,9 @@ final class Tier {
                 .toList();
         primary.write(number);
         replicas.forEach(node -> node.copy(primary));
-        if (nodes.stream().allMatch(node -> node == primary || replicas.contains(node) || node.ordinal >= size && !node.exists())) {
+        if (nodes.stream()
+                .allMatch(
+                        node -> node == primary || replicas.contains(node) || node.ordinal >= size && !node.exists())) {
             ledger.confirm(number);
         }
     }
