@@ -43,16 +43,19 @@ public final class Histories {
         return new Histories(next, nodes, found);
     }
 
-    /** Returns how many changes the replica's primary has made since the previous observation, if that is known. */
+    /**
+     * Returns how many changes the replica's primary has made since the previous observation. Empty if that is unknown,
+     * or if the replica had already copied the primary by then.
+     */
     private OptionalLong copiedBy(NodeView replica, List<NodeView> nodes) {
         return nodes.stream()
                 .filter(replica::replicates)
                 .map(primary -> primary.data().progress())
                 .flatMapToLong(now -> previous.stream()
-                        .filter(NodeView::isUp)
-                        .map(node -> node.data().progress())
-                        .filter(now::continues)
-                        .mapToLong(before -> now.changes() - before.changes()))
+                        .map(NodeView::data)
+                        .filter(before -> now.continues(before.progress()))
+                        .filter(before -> before.offset() < replica.data().progress().backlogStart())
+                        .mapToLong(before -> now.changes() - before.progress().changes()))
                 .findFirst();
     }
 

@@ -101,17 +101,15 @@ record History(
         long bytes = Math.max(0, last.offset() - forkOffset);
         long seen = bytes > 0 ? lag.count() : 0;
         OptionalLong unseen = unseenChanges(node.data().progress(), lag);
-        long own = unseen.isPresent()
-                        && copied.isPresent()
-                        && (bytes > 0 || lag.exact() || sighting == Sighting.UNREACHABLE)
-                ? Math.max(0, unseen.getAsLong() - copied.getAsLong())
-                : 0;
-        boolean lost = own > 0 || bytes > 0 && lag.mayExist() || unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node);
+        long own = unseen.isPresent() && copied.isPresent() ? Math.max(0, unseen.getAsLong() - copied.getAsLong()) : 0;
+        // A primary that was last observed beyond the fork has replicated none of its later changes.
+        long least = bytes > 0 ? Math.max(0, seen - lag.uncertain(forkOffset)) + own : Math.max(0, own - lag.uncertain(forkOffset));
+        boolean lost = least > 0 || bytes > 0 && lag.mayExist() || unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node);
         OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)
                 ? OptionalLong.of(seen + unseen.getAsLong())
                 : OptionalLong.empty();
         return lost
-                ? Optional.of(new Discard(node.pod(), last.replicationId(), seen + own, most, bytes))
+                ? Optional.of(new Discard(node.pod(), last.replicationId(), least, most, bytes))
                 : Optional.empty();
     }
 

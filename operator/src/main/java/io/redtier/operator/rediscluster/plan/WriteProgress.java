@@ -8,10 +8,11 @@ package io.redtier.operator.rediscluster.plan;
  * @param changes the number of changes since the last snapshot, including replicated changes
  * @param runId differs after each restart
  * @param lastSave when the last snapshot was completed, in seconds
+ * @param backlogStart the first offset in the replication backlog, which a full resynchronization starts anew
  */
-public record WriteProgress(long forkOffset, long changes, String runId, long lastSave) {
+public record WriteProgress(long forkOffset, long changes, String runId, long lastSave, long backlogStart) {
 
-    public static final WriteProgress UNKNOWN = new WriteProgress(-1, 0, "", 0);
+    public static final WriteProgress UNKNOWN = new WriteProgress(-1, 0, "", 0, 0);
 
     /** Returns whether {@code changes} has counted without interruption since the earlier reading. */
     public boolean continues(WriteProgress earlier) {

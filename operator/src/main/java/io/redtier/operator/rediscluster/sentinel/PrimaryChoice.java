@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -186,14 +187,16 @@ final class PrimaryChoice {
      * another address. Then it may be anybody whom they do not call a replica.
      */
     private List<NodeView> lastLeaders(List<NodeView> newest) {
+        String last = view.recorded().map(PrimaryEpoch::pod).orElse(view.lastPrimary());
         Optional<Watch> succeeded = view.watches()
                 .max(Comparator.comparingLong(Watch::configEpoch))
+                .filter(watch -> !new Epochs(view).areSentinelsBehind())
                 .filter(watch -> !view.lastPrimaryIp().isEmpty() && !watch.ip().equals(view.lastPrimaryIp()));
         return newest.stream()
                 .filter(node -> !node.isBlank())
                 .filter(node -> succeeded
                         .map(watch -> !watch.replicas().contains(node.ip()))
-                        .orElseGet(() -> node.pod().equals(view.lastPrimary())))
+                        .orElseGet(() -> node.pod().equals(last)))
                 .toList();
     }
 

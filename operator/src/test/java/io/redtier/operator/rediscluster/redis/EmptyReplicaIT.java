@@ -38,7 +38,8 @@ class EmptyReplicaIT {
             redis.pods.signal("shop-0", "STOP");
             redis.pods.restartContainer("shop-1");
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> logs(redis).contains("-failover-abort-no-good-slave") || logs(redis).contains("+promoted-slave"));
+                    .until(() -> logs(redis).contains("-failover-abort-no-good-slave")
+                            || logs(redis).contains("+promoted-slave"));
             assertThat(logs(redis)).doesNotContain("+promoted-slave");
             redis.pods.signal("shop-0", "CONT");
 

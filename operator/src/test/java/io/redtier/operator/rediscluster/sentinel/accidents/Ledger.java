@@ -14,6 +14,8 @@ final class Ledger {
 
     private final Tier tier;
     private final List<Write> writes = new ArrayList<>();
+    /** Passed on to a later primary, whose history they belong to from then on. */
+    private final BitSet inherited = new BitSet();
     /** Confirmed by all replicas, with a surviving copy, and not given up by an approval. */
     private final BitSet promised = new BitSet();
     /** Acknowledged after an approved election, which no earlier primary may undo. */
@@ -45,6 +47,7 @@ final class Ledger {
     /** The operator cannot tell that a node was overwritten if the node is promoted before it is observed again. */
     void leads(RedisPod node) {
         unreported.remove(node.name);
+        inherited.or(node.memory);
         eraByAddress.put(node.ip, node.era);
     }
 
@@ -91,6 +94,7 @@ final class Ledger {
         dropped.andNot(source.memory);
         node.copy(source);
         dropped.stream()
+                .filter(write -> !inherited.get(write))
                 .mapToObj(writes::get)
                 .filter(write -> write.node() == node && observed.remove(write.history()))
                 .forEach(write -> unreported.add(node.name));

@@ -38,6 +38,7 @@ final class RedisPod extends Pod {
     long fork = -1;
     long offset;
     long changes;
+    long backlogStart;
     /** The number of the latest approved election that the node's data descends from. */
     int era;
 
@@ -120,6 +121,7 @@ final class RedisPod extends Pod {
         if (!canResumeFrom(source)) {
             previous = "";
             fork = -1;
+            backlogStart = source.offset + 1;
         } else {
             changes += source.memory.cardinality() - memory.cardinality();
             if (!history.equals(source.history)) {
@@ -177,7 +179,7 @@ final class RedisPod extends Pod {
                 diskFull,
                 false,
                 downMillis,
-                new WriteProgress(fork, changes, runId, 0));
+                new WriteProgress(fork, changes, runId, 0, backlogStart));
     }
 
     @Override
