@@ -54,7 +54,8 @@ public final class Histories {
                 .flatMapToLong(now -> previous.stream()
                         .map(NodeView::data)
                         .filter(before -> now.continues(before.progress()))
-                        .filter(before -> before.offset() < replica.data().progress().backlogStart())
+                        .filter(before ->
+                                before.offset() < replica.data().progress().backlogStart())
                         .mapToLong(before -> now.changes() - before.progress().changes()))
                 .findFirst();
     }

@@ -103,14 +103,14 @@ record History(
         OptionalLong unseen = unseenChanges(node.data().progress(), lag);
         long own = unseen.isPresent() && copied.isPresent() ? Math.max(0, unseen.getAsLong() - copied.getAsLong()) : 0;
         // A primary that was last observed beyond the fork has replicated none of its later changes.
-        long least = bytes > 0 ? Math.max(0, seen - lag.uncertain(forkOffset)) + own : Math.max(0, own - lag.uncertain(forkOffset));
+        long least = bytes > 0
+                ? Math.max(0, seen - lag.uncertain(forkOffset)) + own
+                : Math.max(0, own - lag.uncertain(forkOffset));
         boolean lost = least > 0 || bytes > 0 && lag.mayExist() || unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node);
         OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)
                 ? OptionalLong.of(seen + unseen.getAsLong())
                 : OptionalLong.empty();
-        return lost
-                ? Optional.of(new Discard(node.pod(), last.replicationId(), least, most, bytes))
-                : Optional.empty();
+        return lost ? Optional.of(new Discard(node.pod(), last.replicationId(), least, most, bytes)) : Optional.empty();
     }
 
     /** Returns the changes since the node was last observed, without those that its successor is known to have. */
@@ -129,9 +129,7 @@ record History(
 
     /** The new primary has restarted or has another origin, so the histories cannot be compared. */
     private Optional<Discard> withoutSuccessor(NodeView node) {
-        boolean lost = sighting == Sighting.UNREACHABLE
-                || last.keys() > 0
-                        && (isSameProcess(node) || lags.values().stream().anyMatch(UnreplicatedChanges::mayExist));
+        boolean lost = sighting == Sighting.UNREACHABLE || last.keys() > 0;
         return Optional.of(new Discard(node.pod(), last.replicationId(), 0, OptionalLong.empty(), 0))
                 .filter(any -> lost);
     }

@@ -37,7 +37,8 @@ record UnreplicatedChanges(long written, long replicated, WriteProgress baseline
     /** Returns the counts after an observation of only the other node. */
     UnreplicatedChanges after(Optional<Data> replica) {
         return replica.filter(now -> now.progress().continues(baseline))
-                .map(now -> new UnreplicatedChanges(written, now.progress().changes() - baseline.changes(), baseline, now.offset(), exact))
+                .map(now -> new UnreplicatedChanges(
+                        written, now.progress().changes() - baseline.changes(), baseline, now.offset(), exact))
                 .orElse(this);
     }
 

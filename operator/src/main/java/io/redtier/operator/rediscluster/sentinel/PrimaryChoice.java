@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.sentinel;
 
-import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.sentinel.Choice.Adopted;
 import io.redtier.operator.rediscluster.sentinel.Choice.Elected;
