@@ -117,7 +117,7 @@ final class Operator {
         histories.discards().forEach(tier.ledger::report);
         found.nodes().stream().filter(NodeView::isPrimary).forEach(node -> tier.ledger.observe(pod(node)));
         Set<String> ready = found.nodes().stream()
-                .filter(node -> node.isUp() && node.issue().isEmpty())
+                .filter(NodeView::isUp)
                 .map(NodeView::pod)
                 .collect(Collectors.toSet());
         state = new ClusterState(Optional.empty(), null, found, ready, Optional.empty(), Optional.empty());
