@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.redis;
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
 import java.util.HashMap;
 import java.util.Map;
@@ -139,7 +140,13 @@ public final class Info {
                 text(text("aof_enabled").equals("1") ? "aof_last_write_status" : "rdb_last_bgsave_status")
                         .equals("err"),
                 !text("valkey_version").isEmpty(),
-                linkDownMillis());
+                linkDownMillis(),
+                new WriteProgress(
+                        number("second_repl_offset") - 1,
+                        number("rdb_changes_since_last_save"),
+                        text("run_id"),
+                        number("rdb_last_save_time"),
+                        number("repl_backlog_first_byte_offset")));
     }
 
     /** Valkey reports a version of Redis, too, the one that its clients are to take it for. */

@@ -44,6 +44,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "damaged-files.sh",
             "aof-holes.sh",
             "snapshot.sh",
+            "empty-replica.sh",
             "placeholders.sh",
             "verify-backup.sh",
             "start-redis.sh",
