@@ -18,6 +18,8 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,9 @@ import java.util.TreeSet;
 
 /** The binding Secrets of workloads, and the users that they name. Thread-safe for different workloads. */
 public final class Bindings {
+
+    /** How long a restore may take from the Secrets of a namespace to its policies. */
+    private static final Duration RESTORE_TIME = Duration.ofHours(1);
 
     private final PolicyWatch watch;
 
@@ -94,6 +99,16 @@ public final class Bindings {
             // Owned by no policy: Kubernetes would delete it with the last one.
             write(PublishedObjects.bindingSecret(workload, binding.data(), List.of()), before);
         }
+    }
+
+    /** Returns whether the binding is new and has no owner at all. Its users and policies may then still be to come. */
+    boolean isBeingRestored(Workload workload, Instant now) {
+        Secret binding = secret(workload);
+        return binding != null
+                && binding.getMetadata().getOwnerReferences().isEmpty()
+                && Instant.parse(binding.getMetadata().getCreationTimestamp())
+                        .plus(RESTORE_TIME)
+                        .isAfter(now);
     }
 
     private void write(Secret wanted, Secret before) {

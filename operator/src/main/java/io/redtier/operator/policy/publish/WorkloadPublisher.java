@@ -177,7 +177,7 @@ public class WorkloadPublisher {
     public void trimBinding(Workload workload) {
         synchronized (lock(workload)) {
             PublishedState state = state(workload);
-            if (state.document() == null) {
+            if (state.document() == null && !bindings.isBeingRestored(workload, clock.instant())) {
                 bindings.withdraw(workload, state.users(), state.signer());
             }
         }

@@ -11,6 +11,7 @@ import io.redtier.operator.FieldOwnership;
 import io.redtier.operator.Labels;
 import io.redtier.operator.policy.model.PublishedObjects;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -61,8 +62,9 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
         T before = get(object.getMetadata().getNamespace(), object.getMetadata().getName());
         if (before == null) {
             requireFree(object);
-        } else {
-            takeOverRestoredFields(before);
+        } else if (before.getMetadata().getOwnerReferences().isEmpty()) {
+            // The informer drops managedFields.
+            Optional.ofNullable(client.resource(before).get()).ifPresent(this::takeOverRestoredFields);
         }
         T applied = client.resource(object)
                 .fieldManager(Labels.MANAGER)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.operator.Labels;
@@ -28,9 +28,12 @@ class AdoptableTest {
 
     @Test
     void adoptsEveryObjectOfARedisClusterWithExternalAccess() throws IOException {
-        String[] objects = Files.readString(Path.of("src/test/resources/golden/external.yaml")).split("(?m)^(?=---$)", -1);
+        String[] objects = Files.readString(Path.of("src/test/resources/golden/external.yaml"))
+                .split("(?m)^(?=---$)", -1);
 
-        assertThat(objects).hasSizeGreaterThan(10).allMatch(yaml -> Adoptable.is(Serialization.unmarshal(yaml), Specs.external()));
+        assertThat(objects)
+                .hasSizeGreaterThan(10)
+                .allMatch(yaml -> Adoptable.is(new KubernetesSerialization().unmarshal(yaml), Specs.external()));
     }
 
     @Test
