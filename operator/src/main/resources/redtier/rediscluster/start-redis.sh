@@ -18,6 +18,7 @@ umask 077
 . "$(dirname "$0")/damaged-files.sh"
 . "$(dirname "$0")/snapshot.sh"
 . "$(dirname "$0")/start-fence.sh"
+. "$(dirname "$0")/empty-replica.sh"
 
 parking="127.0.0.1 1"
 
@@ -92,6 +93,10 @@ fi
   if [ -n "$follow" ]; then echo "replicaof $follow"; fi
 } > "$conf"
 
+if starts_as_empty_replica; then
+  echo "replica-priority 0" >> "$conf"
+  allow_promotion_after_copy &
+fi
 if [ "$follow" = "$parking" ]; then leave_parking & fi
 if [ -n "$persistence" ]; then leave_aof & fi
 if has_replaced_files; then delete_replaced_files & fi

@@ -14,7 +14,9 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Following;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
+import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.model.Restoration;
+import io.redtier.operator.rediscluster.model.UpgradeRecord;
 import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -37,10 +39,12 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
     /** The scripts, by the names under which pods find them. */
     public static final List<String> SCRIPTS = List.of(
             "common.sh",
+            "identity.sh",
             "volume.sh",
             "damaged-files.sh",
             "aof-holes.sh",
             "snapshot.sh",
+            "empty-replica.sh",
             "placeholders.sh",
             "verify-backup.sh",
             "start-redis.sh",
@@ -90,8 +94,10 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                 .editMetadata()
                 .addToAnnotations(config.notes())
                 .addToAnnotations(AppliedTopology.note(cluster))
+                .addToAnnotations(UpgradeRecord.annotations(cluster))
                 .endMetadata()
                 .addToData(NodeConfig.FILE, RedisConf.render(cluster, config.live()))
+                .addToData(PodIdentity.FILE, PodIdentity.file(cluster))
                 .addToData("sentinel.conf", SENTINEL_CONF + (tls ? TlsDirectives.ofSentinels() : ""))
                 .addToData("start.env", startEnvironment(cluster, dataPods));
         if (tls || config.notes().containsKey(TlsMove.SINCE)) {
