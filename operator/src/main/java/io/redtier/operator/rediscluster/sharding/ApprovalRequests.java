@@ -55,14 +55,38 @@ final class ApprovalRequests {
                         + "; any data in these slots that exists only on " + names(unseen) + " will be lost");
     }
 
-    /** To give slots to a node that has none of their keys. */
-    static ApprovalRequest giveAway(ShardNode owner, Slots slots, List<ShardNode> unseen) {
+    /** Returns the same request, with a warning if another replica may have been promoted behind a partition. */
+    static ApprovalRequest takeover(ShardNode replica, Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
+        ApprovalRequest request = takeover(replica, slots, unseen);
+        return new ApprovalRequest(request.id(), request.what() + rival(slots, ownership));
+    }
+
+    /**
+     * To give slots to a shard that has none of their keys. The shard's primary takes a new config epoch, which applies to
+     * all its slots, and overrules a replica that was elected in its place behind a partition.
+     */
+    static ApprovalRequest giveAway(Shard shard, Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
+        ShardNode owner = shard.primary();
+        String overruled = ownership.hasAbsentReplica(owner.id())
+                ? "; if an unreachable replica has replaced " + owner.pod() + ", the newer data in slots "
+                        + shard.slots() + " will be lost too"
+                : "";
         return ApprovalRequest.of(
-                "give away " + slots,
+                "give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()),
                 owner.node(),
                 concerned(owner, unseen),
                 "give slots " + slots + " to " + owner.pod() + " without data; any data in these slots on "
-                        + names(unseen) + " will be lost");
+                        + names(unseen) + " will be lost" + overruled + rival(slots, ownership));
+    }
+
+    /** Redis keeps the claim with the higher config epoch, and no command raises that epoch by more than one. */
+    private static String rival(Slots slots, SlotOwnership ownership) {
+        boolean possible = ownership.ownedByAbsent().entrySet().stream()
+                .anyMatch(owner -> owner.getValue().intersects(slots) && ownership.hasAbsentReplica(owner.getKey()));
+        return possible
+                ? "; this step can be undone, with the writes after it, if an unreachable replica was promoted in the"
+                        + " meantime and returns"
+                : "";
     }
 
     /** To give slots that belong to nobody to a node that holds keys of them. */

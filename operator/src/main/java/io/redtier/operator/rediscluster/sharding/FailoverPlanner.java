@@ -93,7 +93,7 @@ final class FailoverPlanner {
             forceElection(id, slots, last, replicas);
         } else if (!unseen().isEmpty()) {
             ShardNode replica = newest(replicas);
-            ApprovalRequest takeover = ApprovalRequests.takeover(replica, slots, unseen());
+            ApprovalRequest takeover = ApprovalRequests.takeover(replica, slots, unseen(), ownership);
             if (takeover.isTaken(spec.approved())) {
                 takeOver(replica, takeover.reason());
             } else {
@@ -201,11 +201,11 @@ final class FailoverPlanner {
 
     /** No node that answers has a copy; one that does not may have it. */
     private void reassignUnseenSlots(String id, Slots slots) {
-        Optional<ShardNode> owner = ownership.smallest().map(Shard::primary);
-        Optional<ApprovalRequest> approval = owner.map(node -> ApprovalRequests.giveAway(node, slots, missing()));
+        Optional<Shard> heir = ownership.heir();
+        Optional<ApprovalRequest> approval = heir.map(shard -> ApprovalRequests.giveAway(shard, slots, missing(), ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
             steps.add(forget(id, approval.get().reason()));
-            steps.add(new AddSlots(owner.get(), slots, approval.get().reason()));
+            steps.add(new AddSlots(heir.orElseThrow().primary(), slots, approval.get().reason()));
         } else {
             problems.add(waitingForNodes(slots, approval.stream().toList()));
         }

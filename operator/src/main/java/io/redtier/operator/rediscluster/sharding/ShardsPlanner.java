@@ -199,12 +199,12 @@ public final class ShardsPlanner {
         List<ShardNode> missing =
                 view.nodes().stream().filter(node -> !node.isUp()).toList();
         Optional<ApprovalRequest> approval = ownership
-                .smallest()
-                .filter(smallest -> ownership.ownedByAbsent().isEmpty())
-                .map(smallest -> ApprovalRequests.giveAway(smallest.primary(), ownership.unassigned(), missing));
+                .heir()
+                .filter(heir -> ownership.ownedByAbsent().isEmpty())
+                .map(heir -> ApprovalRequests.giveAway(heir, ownership.unassigned(), missing, ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
             steps.add(new AddSlots(
-                    ownership.smallest().orElseThrow().primary(),
+                    ownership.heir().orElseThrow().primary(),
                     ownership.unassigned(),
                     approval.get().reason()));
             return;

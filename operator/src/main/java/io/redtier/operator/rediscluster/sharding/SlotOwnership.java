@@ -91,6 +91,20 @@ public final class SlotOwnership {
                 .min(Comparator.comparingInt(shard -> shard.slots().count()));
     }
 
+    /** Returns the shard that gets slots without their data: preferably one whose primary cannot have been replaced. */
+    Optional<Shard> heir() {
+        return shards.stream()
+                .min(Comparator.comparing((Shard shard) -> hasAbsentReplica(shard.primary().id()))
+                        .thenComparingInt(shard -> shard.slots().count()));
+    }
+
+    /** Returns whether a replica of the node with this ID does not answer, so that it may have been promoted unseen. */
+    boolean hasAbsentReplica(String id) {
+        return up.stream()
+                .flatMap(speaker -> speaker.entries().stream())
+                .anyMatch(entry -> entry.primaryId().equals(id) && !byId.containsKey(entry.id()));
+    }
+
     /** The shard that {@code node} is the primary or a replica of. */
     public Optional<Shard> shardOf(ShardNode node) {
         return shards.stream()

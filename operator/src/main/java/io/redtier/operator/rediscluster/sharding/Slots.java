@@ -46,6 +46,9 @@ public final class Slots {
     }
 
     public Slots and(Slots other) {
+        if (other.isEmpty()) {
+            return this;
+        }
         BitSet union = (BitSet) bits.clone();
         union.or(other.bits);
         return new Slots(union);

@@ -171,7 +171,7 @@ public final class ModelCluster {
     }
 
     /** Who takes a write: of a slot on its way the source what it has, the target what the source has not. */
-    private Optional<ModelServer> taker(ModelServer owner, int s) {
+    Optional<ModelServer> taker(ModelServer owner, int s) {
         String target = owner.migrating.get(SAMPLES[s]);
         if (target == null || owner.data[s] > 0) {
             return Optional.of(owner);
@@ -187,6 +187,8 @@ public final class ModelCluster {
         for (ModelServer server : servers) {
             if (isInSync(server, primary)) {
                 server.data[s] = version;
+            } else if (server.primaryId.equals(primary.id) && (server.side != primary.side || server.behind)) {
+                server.behind = true;
             } else if (server.running && server.primaryId.equals(primary.id)) {
                 // Redis elects nobody whose link was down for long (cluster-replica-validity-factor).
                 server.electable = false;
@@ -226,7 +228,10 @@ public final class ModelCluster {
                 && primary.running
                 && replica.primaryId.equals(primary.id)
                 && replica.masterHost.equals(primary.ip)
-                && replica.electable;
+                && replica.electable
+                && replica.side == primary.side
+                && !replica.behind
+                && !replica.diskFull;
     }
 
     ModelServer byId(String id) {
@@ -251,7 +256,21 @@ public final class ModelCluster {
     boolean reaches(ModelServer speaker, String id) {
         Row row = speaker.table.get(id);
         ModelServer other = byId(id);
-        return row != null && other != null && other.running && other.ip.equals(row.ip());
+        return row != null && other != null && other.running && other.side == speaker.side && other.ip.equals(row.ip());
+    }
+
+    /** Returns an epoch above all epochs that are known on the side of {@code server}. */
+    long nextEpoch(ModelServer server) {
+        long known = 0;
+        for (ModelServer other : servers) {
+            if (other.side == server.side) {
+                known = Math.max(known, Math.max(other.epoch, other.forgottenEpoch));
+                for (Row row : other.table.values()) {
+                    known = Math.max(known, row.epoch());
+                }
+            }
+        }
+        return known + 1;
     }
 
     public void settle() {

@@ -65,7 +65,7 @@ final class ModelMoves {
     private void own(ModelServer to, Slots slots) {
         to.importing.keySet().removeIf(slots::contains);
         to.slots = to.slots.and(slots);
-        to.epoch = 1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+        to.epoch = model.nextEpoch(to);
         for (ModelServer other : model.servers) {
             if (other != to && other.running && model.reaches(to, other.id) && other.table.containsKey(to.id)) {
                 other.table.replaceAll(

@@ -24,6 +24,16 @@ public final class ModelServer {
     /** Whether the operator finds somebody else at its address, or is refused. */
     public boolean foreign;
 
+    /** Only servers on the same side of a partition reach each other. The operator is on side 0. */
+    int side;
+    /** Whether it is a replica that has missed writes since it was last in sync. */
+    boolean behind;
+    /** Whether its volume is full, so that it takes no writes from clients or from its primary. */
+    boolean diskFull;
+
+    /** The highest epoch of the nodes that it has forgotten. */
+    long forgottenEpoch;
+
     public long epoch;
     public Slots slots = Slots.NONE;
     public String primaryId = "";

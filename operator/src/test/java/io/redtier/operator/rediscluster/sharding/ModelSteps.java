@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.sharding.ModelServer.Row;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Concede;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Election;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
@@ -51,8 +52,7 @@ public final class ModelSteps {
             for (Row row : node.table.values()) {
                 require(!row.slots().intersects(add.slots()), "slot is busy", step);
             }
-            node.epoch =
-                    1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+            node.epoch = model.nextEpoch(node);
             node.slots = node.slots.and(add.slots());
         } else if (step instanceof Attach attach) {
             ModelServer node = server(attach.node());
@@ -79,13 +79,14 @@ public final class ModelSteps {
             require(model.isInSync(replica, primary), "not in sync", step);
             replica.slots = primary.slots;
             primary.slots = Slots.NONE;
-            replica.epoch =
-                    1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+            replica.epoch = model.nextEpoch(replica);
             replica.primaryId = "";
             replica.masterHost = "";
             model.servers.stream()
-                    .filter(s -> s == primary || s.primaryId.equals(primary.id))
+                    .filter(s -> s == primary || (s.side == primary.side && s.primaryId.equals(primary.id)))
                     .forEach(s -> s.follow(replica));
+        } else if (step instanceof Election election) {
+            new ModelTime(model).elect(server(election.replica()));
         } else if (step instanceof Takeover takeover) {
             new ModelTime(model).takeOver(server(takeover.replica()));
         } else if (step instanceof Erase erase) {
@@ -112,7 +113,8 @@ public final class ModelSteps {
             forget.nodes().stream().map(this::server).forEach(node -> {
                 require(!node.id.equals(forget.id()), "it is itself", step);
                 require(!node.primaryId.equals(forget.id()), "it is its primary", step);
-                node.table.remove(forget.id());
+                Row row = node.table.remove(forget.id());
+                node.forgottenEpoch = Math.max(node.forgottenEpoch, row == null ? 0 : row.epoch());
                 node.migrating.values().removeIf(forget.id()::equals);
                 node.importing.values().removeIf(forget.id()::equals);
             });
@@ -143,7 +145,7 @@ public final class ModelSteps {
     static ModelServer server(ModelCluster model, ShardNode node) {
         ModelServer server = model.servers.get(node.node().ordinal());
         require(
-                server.running && !server.foreign && server.id.equals(node.id()),
+                server.running && !server.foreign && server.side == 0 && server.id.equals(node.id()),
                 "somebody else answers at " + node.ip(),
                 null);
         return server;

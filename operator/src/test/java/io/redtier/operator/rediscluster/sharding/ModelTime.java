@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.operator.rediscluster.sharding.ModelServer.Row;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -37,8 +36,7 @@ final class ModelTime {
                                     && one.id.compareTo(other.id) < 0
                                     && model.reaches(one, other.id));
             if (collides) {
-                one.epoch =
-                        1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+                one.epoch = model.nextEpoch(one);
             }
         }
     }
@@ -51,7 +49,7 @@ final class ModelTime {
     private void dropAddressesOfOthers() {
         for (ModelServer speaker : running()) {
             speaker.table.replaceAll(
-                    (id, row) -> running().stream().anyMatch(other -> other.ip.equals(row.ip()) && !other.id.equals(id))
+                    (id, row) -> running().stream().anyMatch(other -> other.side == speaker.side && other.ip.equals(row.ip()) && !other.id.equals(id))
                             ? new Row("", row.epoch(), row.slots(), row.primaryId())
                             : row);
         }
@@ -74,13 +72,14 @@ final class ModelTime {
     private void dropOverruledClaims(ModelServer listener) {
         for (ModelServer owner : running()) {
             if (owner == listener
+                    || owner.slots.isEmpty()
                     || !owner.isPrimary()
                     || !model.reaches(owner, listener.id)
                     || !listener.table.containsKey(owner.id)) {
                 continue;
             }
             boolean hadSlots = givesSlotsTo(listener, listener.primaryId);
-            listener.table.replaceAll((id, row) -> model.reaches(listener, id) || owner.epoch <= row.epoch()
+            listener.table.replaceAll((id, row) -> owner.epoch <= row.epoch() || model.reaches(listener, id)
                     ? row
                     : new Row(row.ip(), row.epoch(), row.slots().without(owner.slots), row.primaryId()));
             if (hadSlots && !givesSlotsTo(listener, listener.primaryId)) {
@@ -134,10 +133,10 @@ final class ModelTime {
         for (ModelServer loser : running()) {
             for (ModelServer winner : running()) {
                 boolean hears =
-                        loser != winner && model.reaches(winner, loser.id) && loser.table.containsKey(winner.id);
+                        loser != winner && winner.slots.intersects(loser.slots) && model.reaches(winner, loser.id) && loser.table.containsKey(winner.id);
                 boolean isLater =
                         winner.epoch > loser.epoch || winner.epoch == loser.epoch && winner.id.compareTo(loser.id) < 0;
-                if (hears && isLater && winner.slots.intersects(loser.slots)) {
+                if (hears && isLater) {
                     Slots lost = loser.slots.without(loser.slots.without(winner.slots));
                     loser.slots = loser.slots.without(lost);
                     lost.stream().forEach(loser.migrating::remove);
@@ -161,7 +160,8 @@ final class ModelTime {
     private void replicate() {
         for (ModelServer replica : running()) {
             ModelServer primary = model.byId(replica.primaryId);
-            if (primary != null && primary.running && replica.masterHost.equals(primary.ip) && primary.isPrimary()) {
+            if (primary != null && primary.running && primary.side == replica.side && !replica.diskFull && replica.masterHost.equals(primary.ip) && primary.isPrimary()) {
+                replica.behind = false;
                 System.arraycopy(primary.data, 0, replica.data, 0, ModelCluster.SAMPLES.length);
                 replica.electable = true;
                 replica.epoch = primary.epoch;
@@ -171,30 +171,36 @@ final class ModelTime {
 
     /** The replicas of a primary that does not answer are elected if more than half of the owners can vote. */
     private void elect() {
-        for (ModelServer replica : running()) {
-            Row row = replica.table.get(replica.primaryId);
-            if (replica.isPrimary() || row == null || model.reaches(replica, replica.primaryId) || !replica.electable) {
-                continue;
-            }
-            Map<String, Slots> owners = new HashMap<>();
-            replica.table.forEach((id, r) -> {
-                if (r.primaryId().isEmpty() && !r.slots().isEmpty()) {
-                    owners.put(id, r.slots());
-                }
-            });
-            long voters = owners.keySet().stream()
-                    .filter(id -> model.reaches(replica, id))
-                    .count();
-            if (voters * 2 > owners.size() && !row.slots().isEmpty()) {
-                takeOver(replica);
-            }
+        running().stream().filter(replica -> replica.electable).forEach(this::elect);
+    }
+
+    /** A primary denies its vote if it knows a later claim on one of the slots. */
+    void elect(ModelServer replica) {
+        Row row = replica.table.get(replica.primaryId);
+        if (replica.isPrimary() || row == null || model.reaches(replica, replica.primaryId) || row.slots().isEmpty()) {
+            return;
         }
+        boolean outdated = running().stream()
+                .anyMatch(owner -> model.reaches(replica, owner.id) && owner.epoch > row.epoch() && owner.slots.intersects(row.slots()));
+        if (!outdated && reachesMajority(replica)) {
+            takeOver(replica);
+        }
+    }
+
+    /** Returns whether {@code server} reaches more than half of the owners of slots that it knows. */
+    boolean reachesMajority(ModelServer server) {
+        List<String> owners = server.table.entrySet().stream()
+                .filter(entry -> entry.getValue().primaryId().isEmpty() && !entry.getValue().slots().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        int self = server.slots.isEmpty() ? 0 : 1;
+        return (self + owners.stream().filter(id -> model.reaches(server, id)).count()) * 2 > self + owners.size();
     }
 
     void takeOver(ModelServer replica) {
         replica.slots = replica.table.get(replica.primaryId).slots();
         String former = replica.primaryId;
-        replica.epoch = 1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+        replica.epoch = model.nextEpoch(replica);
         replica.primaryId = "";
         replica.masterHost = "";
         Row row = replica.table.get(former);

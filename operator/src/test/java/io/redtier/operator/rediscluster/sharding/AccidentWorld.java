@@ -1,0 +1,226 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.ShardedObservation;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
+import io.redtier.operator.rediscluster.plan.FailoverRequest;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
+import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
+import io.redtier.operator.rediscluster.sharding.WriteLedger.Waiver;
+import io.redtier.operator.rediscluster.sharding.WriteLedger.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** A {@link ModelCluster} with clients, a user and the operator. Checks the invariants after everything that happens. */
+final class AccidentWorld {
+
+    /** An approved claim on slots, which must win when the pods that the approval names return. */
+    private record Claim(ModelServer owner, Slots slots) {}
+
+    final AccidentView view = new AccidentView();
+    ModelCluster model;
+
+    private final RedisCluster cluster;
+    private final Random random;
+    private final WriteLedger ledger = new WriteLedger();
+    private final List<String> log = new ArrayList<>();
+    /** They also cover what clients write to the pods that they name, until those pods have returned. */
+    private final List<Waiver> waivers = new ArrayList<>();
+
+    private final List<Claim> claims = new ArrayList<>();
+    /** The request that the user has approved, until it has been carried out once. */
+    private Optional<ApprovalRequest> approved = Optional.empty();
+
+    private ClusterObservation status;
+
+    AccidentWorld(RedisCluster cluster, Random random) {
+        this.cluster = cluster;
+        this.random = random;
+        ShardsSpec spec = ClusterSpec.shards(cluster);
+        this.model = new ModelCluster(spec, spec.pods());
+        log.add(spec.toString());
+    }
+
+    void note(String what) {
+        log.add(what);
+    }
+
+    void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new AssertionError(problem);
+        }
+    }
+
+    String history() {
+        return String.join("\n", log) + "\n"
+                + model.servers.stream()
+                        .map(server -> server.ordinal + " " + server.id + " side " + server.side + (server.running ? "" : " stopped")
+                                + " epoch " + server.epoch + " " + server.slots + " " + server.primaryId + " keys " + server.keys())
+                        .collect(Collectors.joining("\n"));
+    }
+
+    /** Applies a fault. What it destroys has no surviving copy. */
+    void fault(String what, Runnable fault) {
+        log.add(what);
+        fault.run();
+        ledger.removeLost(model.servers);
+        claims.clear();
+        view.failed();
+        view.update(model);
+    }
+
+    /** Applies an action of Redis or the operator, which must not discard a promised write. */
+    private void act(String what, Runnable action) {
+        log.add(what);
+        action.run();
+        view.update(model);
+        for (Write write : ledger.removeLost(model.servers)) {
+            require(!write.promised, write + " was confirmed by all replicas, and is lost");
+        }
+    }
+
+    void passTime() {
+        act("time passes", model::settle);
+        view.timePassed(model);
+        for (Claim claim : claims) {
+            require(
+                    claim.slots().without(claim.owner().slots).isEmpty(),
+                    "the approved claim of shop-" + claim.owner().ordinal + " on " + claim.slots() + " was undone");
+        }
+        if (model.servers.stream().allMatch(server -> server.side == 0 && server.running)) {
+            claims.clear();
+            waivers.removeIf(waiver -> model.servers.stream().filter(server -> waiver.pods().contains(server.ordinal))
+                    .allMatch(server -> model.servers.stream().noneMatch(other -> other != server && other.slots.intersects(server.slots))));
+        }
+    }
+
+    /** Clients on every side write to every primary that accepts writes. */
+    void write() {
+        log.add("clients write");
+        for (int sample = 0; sample < ModelCluster.SAMPLES.length; sample++) {
+            for (ModelServer owner : model.servers) {
+                if (acceptsWrites(owner) && owner.slots.contains(ModelCluster.SAMPLES[sample])) {
+                    Optional<ModelServer> taker = model.taker(owner, sample).filter(this::acceptsWrites);
+                    if (taker.isPresent()) {
+                        ledger.write(model, taker.get(), sample);
+                        view.wrote(model, taker.get());
+                    }
+                }
+            }
+        }
+        waivers.forEach(waiver -> ledger.waive(model, waiver));
+        view.update(model);
+    }
+
+    /** A frozen process has a negative side, which no client reaches. */
+    private boolean acceptsWrites(ModelServer server) {
+        return server.isPrimary() && server.side >= 0 && view.isServing(server) && !server.diskFull;
+    }
+
+    void changeSpec(int shards, int replicas) {
+        log.add("the user asks for " + shards + " shards with " + replicas + " replicas");
+        cluster.getSpec().setShards(shards);
+        cluster.getSpec().setReplicas(replicas);
+        model = model.as(ClusterSpec.shards(cluster));
+    }
+
+    /** Approves one of the requests in the status; returns whether there was one. The annotation is never removed. */
+    boolean approve() {
+        List<ApprovalRequest> requests = status.plan().problems().stream()
+                .flatMap(problem -> problem.approvals().stream())
+                .toList();
+        if (!requests.isEmpty()) {
+            ApprovalRequest request = requests.get(random.nextInt(requests.size()));
+            log.add("the user approves: " + request.what());
+            cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, request.id()));
+            approved = Optional.of(request);
+        }
+        return !requests.isEmpty();
+    }
+
+    /** Returns what the last reconciliation found. */
+    ClusterObservation status() {
+        return status;
+    }
+
+    /** Kubernetes still calls an unreachable pod ready. */
+    ClusterState state(ClusterObservation observation) {
+        Set<String> ready = model.servers.stream()
+                .filter(server -> server.side != 0 || (view.isServing(server) && !server.diskFull))
+                .map(server -> "shop-" + server.ordinal)
+                .collect(Collectors.toSet());
+        return ClusterState.of(Optional.empty(), Rollout.none(), observation, new ClusterPods(List.of(), 0, List.of(), ready));
+    }
+
+    /**
+     * Reconciles once, and returns whether there was something to do.
+     *
+     * @param killed whether the operator is killed after a random step
+     */
+    boolean reconcile(boolean killed, Optional<FailoverRequest> request) {
+        status = ShardedObservation.of(cluster, view.of(model), model.servers.size(), false);
+        ClusterObservation observation = status.with(request);
+        if (state(observation).takesWrites()) {
+            Slots writable = model.servers.stream()
+                    .filter(server -> server.side == 0 && acceptsWrites(server))
+                    .map(server -> server.slots)
+                    .reduce(Slots.NONE, Slots::and);
+            require(writable.count() == Slots.COUNT, "Ready, but writes fail in " + Slots.ALL.without(writable));
+        }
+        List<Step> steps = observation.plan().steps();
+        ModelSteps executor = new ModelSteps(model, killed ? random : ModelSteps.NEVER_KILLED);
+        steps.subList(0, killed ? random.nextInt(steps.size() + 1) : steps.size())
+                .forEach(step -> execute(step, executor));
+        if (observation.dataPods() == model.servers.size()) {
+            return !steps.isEmpty();
+        }
+        approved.filter(one -> one.what().startsWith("remove")).ifPresent(one -> ledger.waive(model, Waiver.of(one.what())));
+        act("scale to " + observation.dataPods() + " pods", () -> model.scale(observation.dataPods()));
+        return true;
+    }
+
+    private void execute(Step step, ModelSteps executor) {
+        Optional<ApprovalRequest> used = approved.filter(one -> step.reason().startsWith("an administrator approved"));
+        used.map(one -> Waiver.of(one.what())).ifPresent(waiver -> {
+            ledger.waive(model, waiver);
+            if (!(step instanceof Erase)) {
+                waivers.add(waiver);
+            }
+        });
+        act(step.describe(), () -> executor.execute(step));
+        if (step instanceof MoveSlots move) {
+            ledger.migratedTo(model, ModelSteps.server(model, move.to()), move.slots());
+        }
+        if (used.isPresent() && (step instanceof Takeover || step instanceof AddSlots)) {
+            ModelServer owner = ModelSteps.server(model, step instanceof Takeover takeover ? takeover.replica() : ((AddSlots) step).node());
+            if (!used.get().what().contains("can be undone")) {
+                claims.add(new Claim(owner, step instanceof AddSlots add ? add.slots() : owner.slots));
+            }
+            approved = Optional.empty();
+        }
+    }
+
+    /** Checks that clients find every promised write of which a copy has survived. */
+    void checkServedData() {
+        for (Write write : ledger.surviving()) {
+            require(
+                    !write.promised
+                            || model.servers.stream()
+                                    .anyMatch(server -> server.slots.contains(ModelCluster.SAMPLES[write.sample]) && ledger.holds(server, write)),
+                    write + " was confirmed by all replicas, and is not served");
+        }
+    }
+}

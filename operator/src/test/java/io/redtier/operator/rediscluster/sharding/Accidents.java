@@ -1,0 +1,114 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.operator.rediscluster.plan.FailoverRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** The faults and user actions that happen to an {@link AccidentWorld} on three Kubernetes nodes. */
+final class Accidents {
+
+    private static final int NODES = 3;
+
+    private final AccidentWorld world;
+    private final Random random;
+
+    Accidents(AccidentWorld world, Random random) {
+        this.world = world;
+        this.random = random;
+    }
+
+    void next() {
+        ModelServer pod = servers().get(random.nextInt(servers().size()));
+        int node = random.nextInt(NODES);
+        switch (random.nextInt(20)) {
+            case 0 -> world.fault("shop-" + pod.ordinal + " crashes", () -> crash(pod));
+            case 1 -> world.fault("shop-" + pod.ordinal + " starts", () -> start(pod));
+            case 2 -> world.fault("shop-" + pod.ordinal + " freezes", () -> pod.side = -1 - pod.ordinal);
+            case 3, 4 -> onNode(node, "is cut off", server -> server.side = 1);
+            case 5 -> world.fault("node " + node + " is cut off with the operator", () -> servers()
+                    .forEach(server -> server.side = server.machine == node ? 0 : 1));
+            case 6 -> onNode(node, "is lost", server -> {
+                crash(server);
+                server.side = 2;
+            });
+            case 7 -> onNode(node, "returns", this::recover);
+            case 8 -> world.fault("the volume of shop-" + pod.ordinal + " fills up", () -> pod.diskFull = world.model.spec.persistent());
+            case 9 -> world.fault("shop-" + pod.ordinal + " is deleted", () -> replace(pod));
+            case 10 -> world.fault("shop-" + pod.ordinal + " is deleted with its volume", () -> {
+                if (pod.side == 0) {
+                    world.model.wipe(pod.ordinal);
+                    pod.diskFull = false;
+                    replace(pod);
+                }
+            });
+            case 11 -> world.fault("the StatefulSet is deleted", () -> servers().forEach(this::replace));
+            case 12 -> world.changeSpec(3 + random.nextInt(3), random.nextInt(3));
+            case 13 -> {
+                world.note("the user requests a switchover of shop-" + pod.ordinal);
+                world.reconcile(false, Optional.of(new FailoverRequest("shop-" + pod.ordinal)));
+            }
+            case 14 -> heal();
+            case 15 -> {
+                world.note("disconnected replicas become too old for an election");
+                servers().stream().filter(server -> server.behind).forEach(server -> server.electable = false);
+            }
+            default -> {
+                world.reconcile(false, Optional.empty());
+                if (world.approve() && random.nextInt(4) > 0) {
+                    world.reconcile(false, Optional.empty());
+                }
+            }
+        }
+    }
+
+    /** Ends all faults. The Redis nodes have not exchanged any message afterwards. */
+    void heal() {
+        world.note("everything heals");
+        servers().forEach(this::recover);
+    }
+
+    /** Replaces a pod, if its kubelet can be reached. A pod with a volume stays on its Kubernetes node. */
+    void replace(ModelServer server) {
+        if (server.side == 0) {
+            int node = server.machine;
+            world.model.restart(server.ordinal, false);
+            world.view.started(server);
+            server.machine = world.model.spec.persistent() ? node : server.machine;
+        }
+    }
+
+    private void onNode(int node, String what, Consumer<ModelServer> fault) {
+        List<ModelServer> there = servers().stream().filter(server -> server.machine == node).toList();
+        world.fault(
+                "node " + node + " with " + there.stream().map(server -> server.ordinal).toList() + " " + what,
+                () -> there.forEach(fault));
+    }
+
+    private void recover(ModelServer server) {
+        server.side = 0;
+        server.diskFull = false;
+        start(server);
+    }
+
+    private void crash(ModelServer server) {
+        String uid = server.uid;
+        world.model.stop(server.ordinal);
+        server.uid = uid;
+    }
+
+    /** The container restarts in the same pod. */
+    private void start(ModelServer server) {
+        if (!server.running) {
+            server.running = true;
+            server.electable = false;
+            server.claimWhatIsNotItsOwn();
+            world.view.started(server);
+        }
+    }
+
+    private List<ModelServer> servers() {
+        return world.model.servers;
+    }
+}
