@@ -82,6 +82,7 @@ public final class ModelSteps {
             replica.epoch = model.nextEpoch(replica);
             replica.primaryId = "";
             replica.masterHost = "";
+            primary.table.put(replica.id, replica.row());
             model.servers.stream()
                     .filter(s -> s == primary || (s.side == primary.side && s.primaryId.equals(primary.id)))
                     .forEach(s -> s.follow(replica));

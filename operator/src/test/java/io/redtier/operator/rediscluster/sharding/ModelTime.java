@@ -18,6 +18,7 @@ final class ModelTime {
         gossip();
         // A loser of its slots first turns into a replica; only then somebody is missed.
         resolveClaims();
+        running().forEach(this::hearOfUnreachableOwners);
         replicate();
         elect();
         resolveCollisions();
@@ -154,6 +155,28 @@ final class ModelTime {
                             .forEach(s -> s.follow(winner));
                 }
             }
+        }
+    }
+
+    /** A peer answers an outdated claim with an UPDATE message, even if the later owner is unreachable. */
+    private void hearOfUnreachableOwners(ModelServer loser) {
+        for (ModelServer peer : running()) {
+            if (loser.slots.isEmpty() || !model.reaches(loser, peer.id)) {
+                continue;
+            }
+            peer.table.forEach((id, row) -> {
+                if (row.epoch() > loser.epoch && !loser.slots.isEmpty() && loser.slots.without(row.slots()).isEmpty()
+                        && loser.table.containsKey(id) && !model.reaches(loser, id)) {
+                    loser.slots = Slots.NONE;
+                    loser.table.put(id, row);
+                    loser.primaryId = id;
+                    loser.masterHost = row.ip();
+                    loser.key = model.byId(id) == null ? loser.key : model.byId(id).key;
+                    loser.electable = false;
+                    loser.migrating.clear();
+                    loser.importing.clear();
+                }
+            });
         }
     }
 

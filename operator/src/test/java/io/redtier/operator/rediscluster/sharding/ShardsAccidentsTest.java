@@ -35,7 +35,7 @@ class ShardsAccidentsTest {
     void noSequenceOfAccidentsLosesConfirmedWritesOrHidesBehindReady() {
         Long only = Long.getLong("accidents.seed");
         LongStream seeds =
-                only != null ? LongStream.of(only) : LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 30));
+                only != null ? LongStream.of(only) : LongStream.rangeClosed(Long.getLong("from", 1), Long.getLong("accidents.seeds", 30));
         List<String> failures = new ArrayList<>();
         seeds.forEach(seed -> {
             Random random = new Random(new SplittableRandom(seed).nextLong());
