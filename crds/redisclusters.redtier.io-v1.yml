@@ -2506,6 +2506,10 @@ spec:
                       contain later writes.
                     type: string
                 type: object
+              lastFailoverRequest:
+                description: The value of the annotation redtier.io/failover that
+                  was last fulfilled. It does not take effect again.
+                type: string
               lastPrimary:
                 description: Name of the pod that was most recently the primary. It
                   is kept while there is no primary, so that the operator prefers
@@ -2562,6 +2566,11 @@ spec:
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
+              operatorLease:
+                description: The leader election Lease of the operator that wrote
+                  this status, as namespace/name, or none without leader election.
+                  The status is outdated while no operator renews that Lease.
+                type: string
               phase:
                 description: One-word summary of the state. The conditions give the
                   details.
