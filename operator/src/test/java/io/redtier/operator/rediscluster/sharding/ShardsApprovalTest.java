@@ -72,6 +72,24 @@ class ShardsApprovalTest {
     }
 
     @Test
+    void lostSlotsGoToAPrimaryThatCannotHaveBeenReplacedOrTheRequestSaysSo() {
+        ModelCluster model = formed(1, true);
+        List<Shard> shards = SlotOwnership.of(model.view()).shards();
+        shards.get(2).members().forEach(node -> model.stop(node.node().ordinal()));
+        model.stop(shards.get(0).replicas().get(0).node().ordinal());
+        model.settle();
+        assertThat(held(model).approvals().get(0).what())
+                .contains(" to " + shards.get(1).primary().pod() + " without data")
+                .doesNotContain("has replaced");
+
+        model.stop(shards.get(1).replicas().get(0).node().ordinal());
+        model.settle();
+
+        assertThat(held(model).approvals().get(0).what())
+                .contains("one of the two also loses its recent writes to slots " + shards.get(0).slots());
+    }
+
+    @Test
     void aReplicaTakesOverThoughAnotherMayHoldMore() {
         ModelCluster model = formed(2, true);
         Shard shard = SlotOwnership.of(model.view()).shards().get(0);
@@ -93,7 +111,8 @@ class ShardsApprovalTest {
                 .contains(
                         "any data in these slots that exists only on ",
                         shard.replicas().get(0).pod(),
-                        "will be lost");
+                        "will be lost",
+                        "can be undone");
 
         assertThat(ShardsPlanner.plan(model.view(), spec(2, true, approval.id()))
                         .steps())
