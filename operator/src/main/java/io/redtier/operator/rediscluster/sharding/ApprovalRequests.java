@@ -68,8 +68,8 @@ final class ApprovalRequests {
     static ApprovalRequest giveAway(Shard shard, Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
         ShardNode owner = shard.primary();
         String overruled = ownership.hasAbsentReplica(owner.id())
-                ? "; if an unreachable replica has replaced " + owner.pod() + ", one of the two also loses its recent writes to slots "
-                        + shard.slots()
+                ? "; if an unreachable replica has replaced " + owner.pod()
+                        + ", one of the two also loses its recent writes to slots " + shard.slots()
                 : "";
         return ApprovalRequest.of(
                 "give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()),

@@ -202,10 +202,12 @@ final class FailoverPlanner {
     /** No node that answers has a copy; one that does not may have it. */
     private void reassignUnseenSlots(String id, Slots slots) {
         Optional<Shard> heir = ownership.heir();
-        Optional<ApprovalRequest> approval = heir.map(shard -> ApprovalRequests.giveAway(shard, slots, missing(), ownership));
+        Optional<ApprovalRequest> approval =
+                heir.map(shard -> ApprovalRequests.giveAway(shard, slots, missing(), ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
             steps.add(forget(id, approval.get().reason()));
-            steps.add(new AddSlots(heir.orElseThrow().primary(), slots, approval.get().reason()));
+            steps.add(new AddSlots(
+                    heir.orElseThrow().primary(), slots, approval.get().reason()));
         } else {
             problems.add(waitingForNodes(slots, approval.stream().toList()));
         }

@@ -94,7 +94,8 @@ public final class SlotOwnership {
     /** Returns the shard that gets slots without their data: preferably one whose primary cannot have been replaced. */
     Optional<Shard> heir() {
         return shards.stream()
-                .min(Comparator.comparing((Shard shard) -> hasAbsentReplica(shard.primary().id()))
+                .min(Comparator.comparing((Shard shard) ->
+                                hasAbsentReplica(shard.primary().id()))
                         .thenComparingInt(shard -> shard.slots().count()));
     }
 

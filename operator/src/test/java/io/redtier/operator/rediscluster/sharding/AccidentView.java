@@ -4,6 +4,7 @@ import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,10 +18,22 @@ import java.util.Set;
  */
 final class AccidentView {
 
-    /** The replication history of a process. */
-    private record History(String id, String previous, long offset, long previousEnd, boolean primary) {}
+    /** What INFO says about the replication history of a process. */
+    private static final class Stream {
+        String runId;
+        String id;
+        String previousId = "";
+        long offset;
+        long forkOffset = -1;
+        long changes;
+        long lastSave;
+        long backlogStart = 1;
+        boolean primary;
+    }
 
-    private final Map<ModelServer, History> histories = new HashMap<>();
+    private static final int BYTES_PER_WRITE = 100;
+
+    private final Map<ModelServer, Stream> streams = new HashMap<>();
     /** The servers whose cluster_state is ok. */
     private final Set<ModelServer> serving = new HashSet<>();
 
@@ -29,34 +42,61 @@ final class AccidentView {
 
     /** A new process has no replication history, because append-only files store none. */
     void started(ModelServer server) {
-        histories.remove(server);
+        streams.remove(server);
         serving.remove(server);
     }
 
-    void wrote(ModelCluster model, ModelServer primary) {
-        History last = history(primary);
-        histories.put(primary, new History(last.id(), last.previous(), last.offset() + 100, last.previousEnd(), true));
+    /** Counts a write, and returns the replication ID under which it was made. */
+    String wrote(ModelServer primary) {
+        stream(primary).offset += BYTES_PER_WRITE;
+        stream(primary).changes++;
+        return stream(primary).id;
     }
 
     /** Follows promotions and replication. */
     void update(ModelCluster model) {
         for (ModelServer server : model.servers) {
-            History last = history(server);
-            if (server.isPrimary() && !last.primary()) {
-                histories.put(server, new History("h" + ++lastId, last.id(), last.offset(), last.offset(), true));
+            Stream stream = stream(server);
+            if (server.isPrimary() && !stream.primary) {
+                stream.previousId = stream.id;
+                stream.forkOffset = stream.offset;
+                stream.id = "history-" + ++lastId;
             }
+            stream.primary = server.isPrimary();
         }
         for (ModelServer server : model.servers) {
             ModelServer primary = model.byId(server.primaryId);
-            if (!server.isPrimary()) {
-                History from = history(primary != null && model.isInSync(server, primary) ? primary : server);
-                histories.put(server, new History(from.id(), from.previous(), from.offset(), from.previousEnd(), false));
+            if (primary != null && model.isInSync(server, primary)) {
+                resync(stream(server), stream(primary));
             }
         }
     }
 
-    private History history(ModelServer server) {
-        return histories.computeIfAbsent(server, key -> new History("h" + ++lastId, "", 0, 0, server.isPrimary()));
+    private static void resync(Stream replica, Stream primary) {
+        boolean sameHistory = replica.id.equals(primary.id);
+        if (sameHistory || (replica.id.equals(primary.previousId) && replica.offset <= primary.forkOffset)) {
+            replica.changes += (primary.offset - replica.offset) / BYTES_PER_WRITE;
+            replica.previousId = sameHistory ? replica.previousId : replica.id;
+            replica.forkOffset = sameHistory ? replica.forkOffset : replica.offset;
+        } else {
+            replica.previousId = "";
+            replica.forkOffset = -1;
+            replica.backlogStart = primary.offset + 1;
+            primary.changes = 0;
+            primary.lastSave++;
+        }
+        replica.id = primary.id;
+        replica.offset = primary.offset;
+    }
+
+    private Stream stream(ModelServer server) {
+        return streams.computeIfAbsent(server, key -> {
+            Stream stream = new Stream();
+            stream.runId = "run-" + ++lastId;
+            stream.id = "history-" + lastId;
+            stream.primary = server.isPrimary();
+            return stream;
+        });
     }
 
     /** Something has failed less than a node timeout ago. */
@@ -86,30 +126,63 @@ final class AccidentView {
     private ShardNode node(ShardNode node, ModelServer server) {
         if (server.side != 0) {
             return ShardNode.silent(
-                    pod(node.node(), State.UNREACHABLE, Data.NONE, Optional.empty()), node.machine(), "", node.shardLabel());
+                    pod(node.node(), State.UNREACHABLE, Data.NONE, Optional.empty()),
+                    node.machine(),
+                    "",
+                    node.shardLabel());
         }
         if (!node.isUp()) {
             return node;
         }
         Data plain = node.node().data();
-        History history = history(server);
+        Stream stream = stream(server);
         Data data = new Data(
-                plain.role(), history.id(), history.previous(), history.offset(), plain.keys(), plain.primaryHost(),
-                plain.linkUp(), plain.version(), false, server.diskFull, false, plain.linkDownMillis());
-        Optional<NodeIssue> issue = server.diskFull
-                ? Optional.of(new NodeIssue("DiskWritesFailing", "rejects writes"))
-                : Optional.empty();
-        List<ClusterNodesEntry> entries =
-                noticed ? node.entries() : node.entries().stream().map(AccidentView::recent).toList();
+                plain.role(),
+                stream.id,
+                stream.previousId,
+                stream.offset,
+                plain.keys(),
+                plain.primaryHost(),
+                plain.linkUp(),
+                plain.version(),
+                false,
+                server.diskFull,
+                false,
+                plain.linkDownMillis(),
+                new WriteProgress(
+                        stream.forkOffset, stream.changes, stream.runId, stream.lastSave, stream.backlogStart));
+        Optional<NodeIssue> issue =
+                server.diskFull ? Optional.of(new NodeIssue("DiskWritesFailing", "rejects writes")) : Optional.empty();
+        List<ClusterNodesEntry> entries = noticed
+                ? node.entries()
+                : node.entries().stream().map(AccidentView::recent).toList();
         return new ShardNode(
-                pod(node.node(), State.UP, data, issue), node.machine(), "", node.shardLabel(), node.id(), node.key(),
-                node.uptimeMillis(), server.electable ? 0 : Long.MAX_VALUE, isServing(server), node.memory(), entries);
+                pod(node.node(), State.UP, data, issue),
+                node.machine(),
+                "",
+                node.shardLabel(),
+                node.id(),
+                node.key(),
+                node.uptimeMillis(),
+                server.electable ? 0 : Long.MAX_VALUE,
+                isServing(server),
+                node.memory(),
+                entries);
     }
 
     private static ClusterNodesEntry recent(ClusterNodesEntry entry) {
         return new ClusterNodesEntry(
-                entry.id(), entry.ip(), entry.self(), entry.primary(), entry.primaryId(), false, entry.connected(),
-                Math.min(entry.silentMillis(), 1000), entry.configEpoch(), entry.slots(), entry.migratingSlots());
+                entry.id(),
+                entry.ip(),
+                entry.self(),
+                entry.primary(),
+                entry.primaryId(),
+                false,
+                entry.connected(),
+                Math.min(entry.silentMillis(), 1000),
+                entry.configEpoch(),
+                entry.slots(),
+                entry.migratingSlots());
     }
 
     private static NodeView pod(NodeView pod, State state, Data data, Optional<NodeIssue> issue) {

@@ -1,13 +1,16 @@
 package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.discard.Discard;
+import io.redtier.operator.rediscluster.discard.Histories;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ShardedObservation;
-import io.redtier.operator.rediscluster.model.ClusterPods;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.FailoverRequest;
+import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
@@ -17,6 +20,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import io.redtier.operator.rediscluster.sharding.WriteLedger.Waiver;
 import io.redtier.operator.rediscluster.sharding.WriteLedger.Write;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +48,11 @@ final class AccidentWorld {
     /** The request that the user has approved, until it has been carried out once. */
     private Optional<ApprovalRequest> approved = Optional.empty();
 
+    private final List<Write> discarded = new ArrayList<>();
+    /** The replication IDs with which the operator has seen a primary. */
+    private final Set<String> seenHistories = new HashSet<>();
+
+    private Histories histories = Histories.NONE;
     private ClusterObservation status;
 
     AccidentWorld(RedisCluster cluster, Random random) {
@@ -67,8 +76,9 @@ final class AccidentWorld {
     String history() {
         return String.join("\n", log) + "\n"
                 + model.servers.stream()
-                        .map(server -> server.ordinal + " " + server.id + " side " + server.side + (server.running ? "" : " stopped")
-                                + " epoch " + server.epoch + " " + server.slots + " " + server.primaryId + " keys " + server.keys())
+                        .map(server -> server.ordinal + " " + server.id + " side " + server.side
+                                + (server.running ? "" : " stopped") + " epoch " + server.epoch + " " + server.slots
+                                + " " + server.primaryId + " keys " + server.keys())
                         .collect(Collectors.joining("\n"));
     }
 
@@ -89,12 +99,30 @@ final class AccidentWorld {
         view.update(model);
         for (Write write : ledger.removeLost(model.servers)) {
             require(!write.promised, write + " was confirmed by all replicas, and is lost");
+            boolean inSight = model.servers.stream()
+                    .anyMatch(server -> server.side == 0 && write.pod.equals("shop-" + server.ordinal));
+            if (inSight && seenHistories.contains(write.replicationId)) {
+                discarded.add(write);
+            }
+        }
+    }
+
+    /** Lets the operator's detection of discarded writes observe the Redis nodes. */
+    private void detectDiscards(ShardsView nodes) {
+        nodes.pods().stream()
+                .filter(NodeView::isPrimary)
+                .forEach(node -> seenHistories.add(node.data().replicationId()));
+        histories = histories.after(nodes.pods());
+        for (Discard discard : histories.discards()) {
+            log.add("WritesDiscarded: " + discard.pod());
+            ledger.reportDiscard(model, discard.pod());
         }
     }
 
     void passTime() {
         act("time passes", model::settle);
         view.timePassed(model);
+        detectDiscards(view.of(model));
         for (Claim claim : claims) {
             require(
                     claim.slots().without(claim.owner().slots).isEmpty(),
@@ -102,8 +130,10 @@ final class AccidentWorld {
         }
         if (model.servers.stream().allMatch(server -> server.side == 0 && server.running)) {
             claims.clear();
-            waivers.removeIf(waiver -> model.servers.stream().filter(server -> waiver.pods().contains(server.ordinal))
-                    .allMatch(server -> model.servers.stream().noneMatch(other -> other != server && other.slots.intersects(server.slots))));
+            waivers.removeIf(waiver -> model.servers.stream()
+                    .filter(server -> waiver.pods().contains(server.ordinal))
+                    .allMatch(server -> model.servers.stream()
+                            .noneMatch(other -> other != server && other.slots.intersects(server.slots))));
         }
     }
 
@@ -115,8 +145,7 @@ final class AccidentWorld {
                 if (acceptsWrites(owner) && owner.slots.contains(ModelCluster.SAMPLES[sample])) {
                     Optional<ModelServer> taker = model.taker(owner, sample).filter(this::acceptsWrites);
                     if (taker.isPresent()) {
-                        ledger.write(model, taker.get(), sample);
-                        view.wrote(model, taker.get());
+                        ledger.write(model, taker.get(), sample, view.wrote(taker.get()));
                     }
                 }
             }
@@ -156,13 +185,14 @@ final class AccidentWorld {
         return status;
     }
 
-    /** Kubernetes still calls an unreachable pod ready. */
+    /** Kubernetes still calls an unreachable pod ready, and the probe has not noticed a full volume yet. */
     ClusterState state(ClusterObservation observation) {
         Set<String> ready = model.servers.stream()
-                .filter(server -> server.side != 0 || (view.isServing(server) && !server.diskFull))
+                .filter(server -> server.side != 0 || view.isServing(server))
                 .map(server -> "shop-" + server.ordinal)
                 .collect(Collectors.toSet());
-        return ClusterState.of(Optional.empty(), Rollout.none(), observation, new ClusterPods(List.of(), 0, List.of(), ready));
+        return ClusterState.of(
+                Optional.empty(), Rollout.none(), observation, new ClusterPods(List.of(), 0, List.of(), ready));
     }
 
     /**
@@ -171,7 +201,9 @@ final class AccidentWorld {
      * @param killed whether the operator is killed after a random step
      */
     boolean reconcile(boolean killed, Optional<FailoverRequest> request) {
-        status = ShardedObservation.of(cluster, view.of(model), model.servers.size(), false);
+        ShardsView nodes = view.of(model);
+        detectDiscards(nodes);
+        status = ShardedObservation.of(cluster, nodes, model.servers.size(), false);
         ClusterObservation observation = status.with(request);
         if (state(observation).takesWrites()) {
             Slots writable = model.servers.stream()
@@ -187,14 +219,15 @@ final class AccidentWorld {
         if (observation.dataPods() == model.servers.size()) {
             return !steps.isEmpty();
         }
-        approved.filter(one -> one.what().startsWith("remove")).ifPresent(one -> ledger.waive(model, Waiver.of(one.what())));
+        approved.filter(one -> one.what().startsWith("remove"))
+                .ifPresent(one -> ledger.waive(model, ledger.waiver(one.what())));
         act("scale to " + observation.dataPods() + " pods", () -> model.scale(observation.dataPods()));
         return true;
     }
 
     private void execute(Step step, ModelSteps executor) {
         Optional<ApprovalRequest> used = approved.filter(one -> step.reason().startsWith("an administrator approved"));
-        used.map(one -> Waiver.of(one.what())).ifPresent(waiver -> {
+        used.map(one -> ledger.waiver(one.what())).ifPresent(waiver -> {
             ledger.waive(model, waiver);
             if (!(step instanceof Erase)) {
                 waivers.add(waiver);
@@ -205,22 +238,22 @@ final class AccidentWorld {
             ledger.migratedTo(model, ModelSteps.server(model, move.to()), move.slots());
         }
         if (used.isPresent() && (step instanceof Takeover || step instanceof AddSlots)) {
-            ModelServer owner = ModelSteps.server(model, step instanceof Takeover takeover ? takeover.replica() : ((AddSlots) step).node());
-            if (!used.get().what().contains("can be undone")) {
+            ModelServer owner = ModelSteps.server(
+                    model, step instanceof Takeover takeover ? takeover.replica() : ((AddSlots) step).node());
+            if (!used.get().what().contains(WriteLedger.UNDONE)) {
                 claims.add(new Claim(owner, step instanceof AddSlots add ? add.slots() : owner.slots));
             }
             approved = Optional.empty();
         }
     }
 
-    /** Checks that clients find every promised write of which a copy has survived. */
-    void checkServedData() {
+    /** Checks that clients find every promised write of which a copy has survived, and that every discard was reported. */
+    void checkData() {
         for (Write write : ledger.surviving()) {
             require(
-                    !write.promised
-                            || model.servers.stream()
-                                    .anyMatch(server -> server.slots.contains(ModelCluster.SAMPLES[write.sample]) && ledger.holds(server, write)),
+                    !write.promised || ledger.isServed(model, write),
                     write + " was confirmed by all replicas, and is not served");
         }
+        discarded.forEach(write -> require(write.reported, write + " was discarded without a report"));
     }
 }

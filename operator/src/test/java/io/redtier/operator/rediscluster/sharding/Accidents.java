@@ -27,22 +27,28 @@ final class Accidents {
             case 1 -> world.fault("shop-" + pod.ordinal + " starts", () -> start(pod));
             case 2 -> world.fault("shop-" + pod.ordinal + " freezes", () -> pod.side = -1 - pod.ordinal);
             case 3, 4 -> onNode(node, "is cut off", server -> server.side = 1);
-            case 5 -> world.fault("node " + node + " is cut off with the operator", () -> servers()
-                    .forEach(server -> server.side = server.machine == node ? 0 : 1));
-            case 6 -> onNode(node, "is lost", server -> {
-                crash(server);
-                server.side = 2;
-            });
+            case 5 ->
+                world.fault("node " + node + " is cut off with the operator", () -> servers()
+                        .forEach(server -> server.side = server.machine == node ? 0 : 1));
+            case 6 ->
+                onNode(node, "is lost", server -> {
+                    crash(server);
+                    server.side = 2;
+                });
             case 7 -> onNode(node, "returns", this::recover);
-            case 8 -> world.fault("the volume of shop-" + pod.ordinal + " fills up", () -> pod.diskFull = world.model.spec.persistent());
+            case 8 ->
+                world.fault(
+                        "the volume of shop-" + pod.ordinal + " fills up",
+                        () -> pod.diskFull = world.model.spec.persistent());
             case 9 -> world.fault("shop-" + pod.ordinal + " is deleted", () -> replace(pod));
-            case 10 -> world.fault("shop-" + pod.ordinal + " is deleted with its volume", () -> {
-                if (pod.side == 0) {
-                    world.model.wipe(pod.ordinal);
-                    pod.diskFull = false;
-                    replace(pod);
-                }
-            });
+            case 10 ->
+                world.fault("shop-" + pod.ordinal + " is deleted with its volume", () -> {
+                    if (pod.side == 0) {
+                        world.model.wipe(pod.ordinal);
+                        pod.diskFull = false;
+                        replace(pod);
+                    }
+                });
             case 11 -> world.fault("the StatefulSet is deleted", () -> servers().forEach(this::replace));
             case 12 -> world.changeSpec(3 + random.nextInt(3), random.nextInt(3));
             case 13 -> {
@@ -80,9 +86,11 @@ final class Accidents {
     }
 
     private void onNode(int node, String what, Consumer<ModelServer> fault) {
-        List<ModelServer> there = servers().stream().filter(server -> server.machine == node).toList();
+        List<ModelServer> there =
+                servers().stream().filter(server -> server.machine == node).toList();
         world.fault(
-                "node " + node + " with " + there.stream().map(server -> server.ordinal).toList() + " " + what,
+                "node " + node + " with "
+                        + there.stream().map(server -> server.ordinal).toList() + " " + what,
                 () -> there.forEach(fault));
     }
 

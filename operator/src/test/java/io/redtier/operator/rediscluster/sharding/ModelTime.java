@@ -49,10 +49,11 @@ final class ModelTime {
     /** Who finds another one at the address of a third has none of the third any more. */
     private void dropAddressesOfOthers() {
         for (ModelServer speaker : running()) {
-            speaker.table.replaceAll(
-                    (id, row) -> running().stream().anyMatch(other -> other.side == speaker.side && other.ip.equals(row.ip()) && !other.id.equals(id))
-                            ? new Row("", row.epoch(), row.slots(), row.primaryId())
-                            : row);
+            speaker.table.replaceAll((id, row) -> running().stream()
+                            .anyMatch(other ->
+                                    other.side == speaker.side && other.ip.equals(row.ip()) && !other.id.equals(id))
+                    ? new Row("", row.epoch(), row.slots(), row.primaryId())
+                    : row);
         }
     }
 
@@ -133,8 +134,10 @@ final class ModelTime {
     private void resolveClaims() {
         for (ModelServer loser : running()) {
             for (ModelServer winner : running()) {
-                boolean hears =
-                        loser != winner && winner.slots.intersects(loser.slots) && model.reaches(winner, loser.id) && loser.table.containsKey(winner.id);
+                boolean hears = loser != winner
+                        && winner.slots.intersects(loser.slots)
+                        && model.reaches(winner, loser.id)
+                        && loser.table.containsKey(winner.id);
                 boolean isLater =
                         winner.epoch > loser.epoch || winner.epoch == loser.epoch && winner.id.compareTo(loser.id) < 0;
                 if (hears && isLater) {
@@ -165,8 +168,11 @@ final class ModelTime {
                 continue;
             }
             peer.table.forEach((id, row) -> {
-                if (row.epoch() > loser.epoch && !loser.slots.isEmpty() && loser.slots.without(row.slots()).isEmpty()
-                        && loser.table.containsKey(id) && !model.reaches(loser, id)) {
+                if (row.epoch() > loser.epoch
+                        && !loser.slots.isEmpty()
+                        && loser.slots.without(row.slots()).isEmpty()
+                        && loser.table.containsKey(id)
+                        && !model.reaches(loser, id)) {
                     loser.slots = Slots.NONE;
                     loser.table.put(id, row);
                     loser.primaryId = id;
@@ -183,7 +189,12 @@ final class ModelTime {
     private void replicate() {
         for (ModelServer replica : running()) {
             ModelServer primary = model.byId(replica.primaryId);
-            if (primary != null && primary.running && primary.side == replica.side && !replica.diskFull && replica.masterHost.equals(primary.ip) && primary.isPrimary()) {
+            if (primary != null
+                    && primary.running
+                    && primary.side == replica.side
+                    && !replica.diskFull
+                    && replica.masterHost.equals(primary.ip)
+                    && primary.isPrimary()) {
                 replica.behind = false;
                 System.arraycopy(primary.data, 0, replica.data, 0, ModelCluster.SAMPLES.length);
                 replica.electable = true;
@@ -200,11 +211,16 @@ final class ModelTime {
     /** A primary denies its vote if it knows a later claim on one of the slots. */
     void elect(ModelServer replica) {
         Row row = replica.table.get(replica.primaryId);
-        if (replica.isPrimary() || row == null || model.reaches(replica, replica.primaryId) || row.slots().isEmpty()) {
+        if (replica.isPrimary()
+                || row == null
+                || model.reaches(replica, replica.primaryId)
+                || row.slots().isEmpty()) {
             return;
         }
         boolean outdated = running().stream()
-                .anyMatch(owner -> model.reaches(replica, owner.id) && owner.epoch > row.epoch() && owner.slots.intersects(row.slots()));
+                .anyMatch(owner -> model.reaches(replica, owner.id)
+                        && owner.epoch > row.epoch()
+                        && owner.slots.intersects(row.slots()));
         if (!outdated && reachesMajority(replica)) {
             takeOver(replica);
         }
@@ -213,7 +229,8 @@ final class ModelTime {
     /** Returns whether {@code server} reaches more than half of the owners of slots that it knows. */
     boolean reachesMajority(ModelServer server) {
         List<String> owners = server.table.entrySet().stream()
-                .filter(entry -> entry.getValue().primaryId().isEmpty() && !entry.getValue().slots().isEmpty())
+                .filter(entry -> entry.getValue().primaryId().isEmpty()
+                        && !entry.getValue().slots().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
         int self = server.slots.isEmpty() ? 0 : 1;

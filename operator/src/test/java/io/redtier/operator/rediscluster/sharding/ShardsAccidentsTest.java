@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Test;
  *
  * <ul>
  *   <li>While a copy survives, a write that all replicas confirmed is lost only if an approval said so.
+ *   <li>An approval or an Event reports every discarded history, if the operator has seen that history on a primary and
+ *       can reach the pod when the history is discarded.
+ *   <li>An approved claim on slots is final, unless the approval warned that it may not be.
  *   <li>The RedisCluster becomes healthy, at the latest after the approvals that its status offers.
  *   <li>The RedisCluster is not Ready while writes fail on the side of the operator.
  * </ul>
@@ -35,7 +38,7 @@ class ShardsAccidentsTest {
     void noSequenceOfAccidentsLosesConfirmedWritesOrHidesBehindReady() {
         Long only = Long.getLong("accidents.seed");
         LongStream seeds =
-                only != null ? LongStream.of(only) : LongStream.rangeClosed(Long.getLong("from", 1), Long.getLong("accidents.seeds", 30));
+                only != null ? LongStream.of(only) : LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 30));
         List<String> failures = new ArrayList<>();
         seeds.forEach(seed -> {
             Random random = new Random(new SplittableRandom(seed).nextLong());
@@ -44,9 +47,7 @@ class ShardsAccidentsTest {
                 run(world, random);
             } catch (AssertionError | RuntimeException e) {
                 failures.add("-Daccidents.seed=" + seed + ": " + e);
-                if (Boolean.getBoolean("dump") || only != null) {
-                    System.out.println("=== " + failures.get(failures.size() - 1) + "\n" + world.history());
-                }
+                System.out.println("=== " + failures.get(failures.size() - 1) + "\n" + world.history());
             }
         });
         assertThat(failures).isEmpty();
@@ -56,14 +57,17 @@ class ShardsAccidentsTest {
         RedisCluster cluster = Specs.sharded();
         cluster.getSpec().setShards(3 + random.nextInt(4) / 3);
         cluster.getSpec().setReplicas(List.of(0, 1, 1, 2, 2).get(random.nextInt(5)));
-        cluster.getSpec().getPersistence().setMode(random.nextInt(3) > 0 ? PersistenceMode.AppendOnly : PersistenceMode.None);
+        cluster.getSpec()
+                .getPersistence()
+                .setMode(random.nextInt(3) > 0 ? PersistenceMode.AppendOnly : PersistenceMode.None);
         return cluster;
     }
 
     private static void run(AccidentWorld world, Random random) {
         Accidents accidents = new Accidents(world, random);
         recover(world);
-        world.model.servers.forEach(server -> server.machine = random.nextBoolean() ? server.machine : random.nextInt(3));
+        world.model.servers.forEach(
+                server -> server.machine = random.nextBoolean() ? server.machine : random.nextInt(3));
         for (int events = 2 + random.nextInt(14); events > 0; events--) {
             accidents.next();
             for (int moments = random.nextInt(6); moments > 0; moments--) {
@@ -78,7 +82,7 @@ class ShardsAccidentsTest {
         world.write();
         recover(world);
         restartEveryPod(world, accidents, world.model.spec.persistent() && random.nextBoolean());
-        world.checkServedData();
+        world.checkData();
     }
 
     private static void restartEveryPod(AccidentWorld world, Accidents accidents, boolean simultaneously) {
@@ -98,7 +102,7 @@ class ShardsAccidentsTest {
 
     private static void recover(AccidentWorld world) {
         settle(world);
-        world.checkServedData();
+        world.checkData();
         world.write();
     }
 

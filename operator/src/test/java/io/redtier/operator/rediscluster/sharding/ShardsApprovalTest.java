@@ -86,7 +86,8 @@ class ShardsApprovalTest {
         model.settle();
 
         assertThat(held(model).approvals().get(0).what())
-                .contains("one of the two also loses its recent writes to slots " + shards.get(0).slots());
+                .contains("one of the two also loses its recent writes to slots "
+                        + shards.get(0).slots());
     }
 
     @Test

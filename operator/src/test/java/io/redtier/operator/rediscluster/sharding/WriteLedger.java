@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -15,15 +13,24 @@ import java.util.stream.Collectors;
  */
 final class WriteLedger {
 
+    /** The words by which an approval request says that it may not be final. */
+    static final String UNDONE = "can be undone";
+
     /** An acknowledged write. Its version is its index in the ledger. */
     static final class Write {
         final int version;
         final int sample;
         final int parent;
+        final String pod;
+        final String replicationId;
         /** Whether all replicas confirmed it, and no approval has announced its loss. */
         boolean promised;
+        /** Whether an approval or an Event has told the user of its loss. */
+        boolean reported;
 
-        private Write(int version, int sample, int parent) {
+        private Write(int version, int sample, int parent, String pod, String replicationId) {
+            this.replicationId = replicationId;
+            this.pod = pod;
             this.version = version;
             this.sample = sample;
             this.parent = parent;
@@ -31,34 +38,28 @@ final class WriteLedger {
 
         @Override
         public String toString() {
-            return "write " + version + " in slot " + ModelCluster.SAMPLES[sample];
+            return "write " + version + " in slot " + ModelCluster.SAMPLES[sample] + " on " + pod;
         }
     }
 
-    /** What the text of an approval request says will be lost: the data in some slots that only some pods have. */
-    record Waiver(Slots slots, Set<Integer> pods) {
+    /**
+     * What the text of an approval request says will be lost.
+     *
+     * @param slots whose data is lost, as far as only {@code pods} have it
+     * @param contested slots for which the text warns of a second primary, so that either can lose its recent writes
+     * @param since the first version after the approval took effect
+     */
+    record Waiver(Slots slots, Set<Integer> pods, Slots contested, int since) {}
 
-        private static final Pattern SLOTS = Pattern.compile("slots ([0-9][0-9,-]*)");
-        private static final Pattern PODS =
-                Pattern.compile("(?:^erase|^remove| on) (shop-[0-9]+(?:, shop-[0-9]+)*)");
+    private static final Pattern SLOTS = Pattern.compile("slots ([0-9][0-9,-]*)");
+    private static final Pattern PODS = Pattern.compile("(?:^erase|^remove| on) (shop-[0-9]+(?:, shop-[0-9]+)*)");
 
-        static Waiver of(String text) {
-            Matcher pods = PODS.matcher(text);
-            return new Waiver(
-                    SLOTS.matcher(text).results().map(found -> Slots.parseAll(found.group(1))).reduce(Slots::and).orElse(Slots.ALL),
-                    pods.results()
-                            .flatMap(found -> Pattern.compile(", ").splitAsStream(found.group(1)))
-                            .map(pod -> Integer.valueOf(pod.substring("shop-".length())))
-                            .collect(Collectors.toSet()));
-        }
-    }
-
-    private final List<Write> all = new ArrayList<>(List.of(new Write(0, 0, 0)));
+    private final List<Write> all = new ArrayList<>(List.of(new Write(0, 0, 0, "", "")));
     private final List<Write> surviving = new ArrayList<>();
 
     /** Writes to a key on a primary. */
-    void write(ModelCluster model, ModelServer primary, int sample) {
-        Write write = new Write(all.size(), sample, primary.data[sample]);
+    void write(ModelCluster model, ModelServer primary, int sample, String replicationId) {
+        Write write = new Write(all.size(), sample, primary.data[sample], "shop-" + primary.ordinal, replicationId);
         all.add(write);
         surviving.add(write);
         model.put(primary, sample, write.version);
@@ -69,8 +70,11 @@ final class WriteLedger {
         List<ModelServer> replicas = model.servers.stream()
                 .filter(server -> server.primaryId.equals(primary.id))
                 .toList();
-        long known = primary.table.values().stream().filter(row -> row.primaryId().equals(primary.id)).count();
-        return replicas.size() >= Math.max(known, model.spec.replicas()) && replicas.stream().allMatch(replica -> holds(replica, write));
+        long known = primary.table.values().stream()
+                .filter(row -> row.primaryId().equals(primary.id))
+                .count();
+        return replicas.size() >= Math.max(known, model.spec.replicas())
+                && replicas.stream().allMatch(replica -> holds(replica, write));
     }
 
     boolean holds(ModelServer server, Write write) {
@@ -83,18 +87,53 @@ final class WriteLedger {
 
     /** Keys that were migrated to {@code target} can be lost until its replicas have them, as docs/resilience.md says. */
     void migratedTo(ModelCluster model, ModelServer target, Slots slots) {
-        release(write -> slots.contains(ModelCluster.SAMPLES[write.sample])
-                && holds(target, write)
-                && !isOnAllReplicas(model, target, write));
+        surviving.stream()
+                .filter(write -> slots.contains(ModelCluster.SAMPLES[write.sample]) && holds(target, write))
+                .filter(write -> !isOnAllReplicas(model, target, write))
+                .forEach(write -> write.promised = false);
+    }
+
+    Waiver waiver(String text) {
+        List<Slots> named = SLOTS.matcher(text)
+                .results()
+                .map(found -> Slots.parseAll(found.group(1)))
+                .toList();
+        return new Waiver(
+                named.stream().reduce(Slots::and).orElse(Slots.ALL),
+                PODS.matcher(text)
+                        .results()
+                        .flatMap(found -> Pattern.compile(", ").splitAsStream(found.group(1)))
+                        .map(pod -> Integer.valueOf(pod.substring("shop-".length())))
+                        .collect(Collectors.toSet()),
+                named.stream().skip(text.contains(UNDONE) ? 0 : 1).reduce(Slots.NONE, Slots::and),
+                all.size());
     }
 
     void waive(ModelCluster model, Waiver waiver) {
-        release(write -> waiver.slots().contains(ModelCluster.SAMPLES[write.sample])
-                && model.servers.stream().allMatch(server -> waiver.pods().contains(server.ordinal) || !holds(server, write)));
+        for (Write write : surviving) {
+            int slot = ModelCluster.SAMPLES[write.sample];
+            boolean recent = write.version >= waiver.since() || !write.promised;
+            if ((recent && waiver.contested().contains(slot))
+                    || (waiver.slots().contains(slot)
+                            && model.servers.stream()
+                                    .allMatch(server ->
+                                            waiver.pods().contains(server.ordinal) || !holds(server, write)))) {
+                write.promised = false;
+                write.reported = true;
+            }
+        }
     }
 
-    private void release(Predicate<Write> which) {
-        surviving.stream().filter(write -> write.promised).filter(which).forEach(write -> write.promised = false);
+    /** An Event says that the history of {@code pod} was discarded. */
+    void reportDiscard(ModelCluster model, String pod) {
+        all.stream()
+                .filter(write -> write.pod.equals(pod) && !isServed(model, write))
+                .forEach(write -> write.reported = true);
+    }
+
+    boolean isServed(ModelCluster model, Write write) {
+        return model.servers.stream()
+                .anyMatch(server -> server.slots.contains(ModelCluster.SAMPLES[write.sample]) && holds(server, write));
     }
 
     /** Returns the writes that none of {@code servers} holds any more, and forgets them. */
