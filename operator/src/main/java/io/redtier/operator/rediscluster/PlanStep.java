@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import java.util.List;
@@ -21,10 +22,12 @@ import java.util.Optional;
 final class PlanStep {
 
     private final PlanExecution execution;
+    private final DiscardReport discards;
     private final StatusReport report;
 
-    PlanStep(PlanExecution execution, StatusReport report) {
+    PlanStep(PlanExecution execution, DiscardReport discards, StatusReport report) {
         this.execution = execution;
+        this.discards = discards;
         this.report = report;
     }
 
@@ -50,6 +53,7 @@ final class PlanStep {
                 cluster,
                 ClusterState.of(observed.error(), Rollout.of(cluster, context), observed.nodes(), observed.pods()),
                 context);
+        discards.update(cluster, observed.nodes().nodes());
         return done;
     }
 

@@ -70,6 +70,7 @@ import io.redtier.operator.rediscluster.resources.Services;
 import io.redtier.operator.rediscluster.resources.TlsSecrets;
 import io.redtier.operator.rediscluster.resources.UsersSecret;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
+import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.rediscluster.tls.Certificates;
@@ -219,6 +220,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             LoadedTrust loaded,
             LongScripts scripts,
             StatusReport report,
+            DiscardReport discards,
             Connections connections,
             LiveConfigSync liveConfig,
             Clock clock,
@@ -259,11 +261,12 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.autoscaling = new AutoscalingStep(memory, clock, peaks);
         this.upgrades = new MinorUpgradeStep(clock, operator.lease().namespace());
         this.rollout = new RolloutStep(memory, rejected, clock, settings.progressDeadline());
-        this.plan = new PlanStep(execution, report);
+        this.plan = new PlanStep(execution, discards, report);
         this.sentinels = new SentinelEventSource(connections, new PromotionLabels(observer, execution), deleted -> {
             memory.drop(deleted.getMetadata().getUid());
             observer.disconnect(deleted.getMetadata().getUid());
             report.removeMetrics(deleted);
+            discards.removeMetrics(deleted);
             follow.forget(deleted, client);
         });
         this.results = memory.slot();
