@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.operator.rediscluster.sharding.ModelServer.Row;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +18,7 @@ final class ModelTime {
         gossip();
         // A loser of its slots first turns into a replica; only then somebody is missed.
         resolveClaims();
+        running().forEach(this::hearOfUnreachableOwners);
         replicate();
         elect();
         resolveCollisions();
@@ -37,8 +37,7 @@ final class ModelTime {
                                     && one.id.compareTo(other.id) < 0
                                     && model.reaches(one, other.id));
             if (collides) {
-                one.epoch =
-                        1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+                one.epoch = model.nextEpoch(one);
             }
         }
     }
@@ -50,10 +49,11 @@ final class ModelTime {
     /** Who finds another one at the address of a third has none of the third any more. */
     private void dropAddressesOfOthers() {
         for (ModelServer speaker : running()) {
-            speaker.table.replaceAll(
-                    (id, row) -> running().stream().anyMatch(other -> other.ip.equals(row.ip()) && !other.id.equals(id))
-                            ? new Row("", row.epoch(), row.slots(), row.primaryId())
-                            : row);
+            speaker.table.replaceAll((id, row) -> running().stream()
+                            .anyMatch(other ->
+                                    other.side == speaker.side && other.ip.equals(row.ip()) && !other.id.equals(id))
+                    ? new Row("", row.epoch(), row.slots(), row.primaryId())
+                    : row);
         }
     }
 
@@ -74,13 +74,14 @@ final class ModelTime {
     private void dropOverruledClaims(ModelServer listener) {
         for (ModelServer owner : running()) {
             if (owner == listener
+                    || owner.slots.isEmpty()
                     || !owner.isPrimary()
                     || !model.reaches(owner, listener.id)
                     || !listener.table.containsKey(owner.id)) {
                 continue;
             }
             boolean hadSlots = givesSlotsTo(listener, listener.primaryId);
-            listener.table.replaceAll((id, row) -> model.reaches(listener, id) || owner.epoch <= row.epoch()
+            listener.table.replaceAll((id, row) -> owner.epoch <= row.epoch() || model.reaches(listener, id)
                     ? row
                     : new Row(row.ip(), row.epoch(), row.slots().without(owner.slots), row.primaryId()));
             if (hadSlots && !givesSlotsTo(listener, listener.primaryId)) {
@@ -133,11 +134,13 @@ final class ModelTime {
     private void resolveClaims() {
         for (ModelServer loser : running()) {
             for (ModelServer winner : running()) {
-                boolean hears =
-                        loser != winner && model.reaches(winner, loser.id) && loser.table.containsKey(winner.id);
+                boolean hears = loser != winner
+                        && winner.slots.intersects(loser.slots)
+                        && model.reaches(winner, loser.id)
+                        && loser.table.containsKey(winner.id);
                 boolean isLater =
                         winner.epoch > loser.epoch || winner.epoch == loser.epoch && winner.id.compareTo(loser.id) < 0;
-                if (hears && isLater && winner.slots.intersects(loser.slots)) {
+                if (hears && isLater) {
                     Slots lost = loser.slots.without(loser.slots.without(winner.slots));
                     loser.slots = loser.slots.without(lost);
                     lost.stream().forEach(loser.migrating::remove);
@@ -158,10 +161,41 @@ final class ModelTime {
         }
     }
 
+    /** A peer answers an outdated claim with an UPDATE message, even if the later owner is unreachable. */
+    private void hearOfUnreachableOwners(ModelServer loser) {
+        for (ModelServer peer : running()) {
+            if (loser.slots.isEmpty() || !model.reaches(loser, peer.id)) {
+                continue;
+            }
+            peer.table.forEach((id, row) -> {
+                if (row.epoch() > loser.epoch
+                        && !loser.slots.isEmpty()
+                        && loser.slots.without(row.slots()).isEmpty()
+                        && loser.table.containsKey(id)
+                        && !model.reaches(loser, id)) {
+                    loser.slots = Slots.NONE;
+                    loser.table.put(id, row);
+                    loser.primaryId = id;
+                    loser.masterHost = row.ip();
+                    loser.key = model.byId(id) == null ? loser.key : model.byId(id).key;
+                    loser.electable = false;
+                    loser.migrating.clear();
+                    loser.importing.clear();
+                }
+            });
+        }
+    }
+
     private void replicate() {
         for (ModelServer replica : running()) {
             ModelServer primary = model.byId(replica.primaryId);
-            if (primary != null && primary.running && replica.masterHost.equals(primary.ip) && primary.isPrimary()) {
+            if (primary != null
+                    && primary.running
+                    && primary.side == replica.side
+                    && !replica.diskFull
+                    && replica.masterHost.equals(primary.ip)
+                    && primary.isPrimary()) {
+                replica.behind = false;
                 System.arraycopy(primary.data, 0, replica.data, 0, ModelCluster.SAMPLES.length);
                 replica.electable = true;
                 replica.epoch = primary.epoch;
@@ -171,30 +205,42 @@ final class ModelTime {
 
     /** The replicas of a primary that does not answer are elected if more than half of the owners can vote. */
     private void elect() {
-        for (ModelServer replica : running()) {
-            Row row = replica.table.get(replica.primaryId);
-            if (replica.isPrimary() || row == null || model.reaches(replica, replica.primaryId) || !replica.electable) {
-                continue;
-            }
-            Map<String, Slots> owners = new HashMap<>();
-            replica.table.forEach((id, r) -> {
-                if (r.primaryId().isEmpty() && !r.slots().isEmpty()) {
-                    owners.put(id, r.slots());
-                }
-            });
-            long voters = owners.keySet().stream()
-                    .filter(id -> model.reaches(replica, id))
-                    .count();
-            if (voters * 2 > owners.size() && !row.slots().isEmpty()) {
-                takeOver(replica);
-            }
+        running().stream().filter(replica -> replica.electable).forEach(this::elect);
+    }
+
+    /** A primary denies its vote if it knows a later claim on one of the slots. */
+    void elect(ModelServer replica) {
+        Row row = replica.table.get(replica.primaryId);
+        if (replica.isPrimary()
+                || row == null
+                || model.reaches(replica, replica.primaryId)
+                || row.slots().isEmpty()) {
+            return;
         }
+        boolean outdated = running().stream()
+                .anyMatch(owner -> model.reaches(replica, owner.id)
+                        && owner.epoch > row.epoch()
+                        && owner.slots.intersects(row.slots()));
+        if (!outdated && reachesMajority(replica)) {
+            takeOver(replica);
+        }
+    }
+
+    /** Returns whether {@code server} reaches more than half of the owners of slots that it knows. */
+    boolean reachesMajority(ModelServer server) {
+        List<String> owners = server.table.entrySet().stream()
+                .filter(entry -> entry.getValue().primaryId().isEmpty()
+                        && !entry.getValue().slots().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        int self = server.slots.isEmpty() ? 0 : 1;
+        return (self + owners.stream().filter(id -> model.reaches(server, id)).count()) * 2 > self + owners.size();
     }
 
     void takeOver(ModelServer replica) {
         replica.slots = replica.table.get(replica.primaryId).slots();
         String former = replica.primaryId;
-        replica.epoch = 1 + model.servers.stream().mapToLong(s -> s.epoch).max().orElse(0);
+        replica.epoch = model.nextEpoch(replica);
         replica.primaryId = "";
         replica.masterHost = "";
         Row row = replica.table.get(former);

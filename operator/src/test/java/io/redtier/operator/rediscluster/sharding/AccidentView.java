@@ -1,0 +1,191 @@
+package io.redtier.operator.rediscluster.sharding;
+
+import io.redtier.operator.rediscluster.plan.NodeIssue;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adds to the view of a {@link ModelCluster} what accidents depend on: partitions, replication IDs and offsets, and the
+ * time before the Redis nodes notice a failure.
+ */
+final class AccidentView {
+
+    /** What INFO says about the replication history of a process. */
+    private static final class Stream {
+        String runId;
+        String id;
+        String previousId = "";
+        long offset;
+        long forkOffset = -1;
+        long changes;
+        long lastSave;
+        long backlogStart = 1;
+        boolean primary;
+    }
+
+    private static final int BYTES_PER_WRITE = 100;
+
+    private final Map<ModelServer, Stream> streams = new HashMap<>();
+    /** The servers whose cluster_state is ok. */
+    private final Set<ModelServer> serving = new HashSet<>();
+
+    private boolean noticed = true;
+    private int lastId;
+
+    /** A new process has no replication history, because append-only files store none. */
+    void started(ModelServer server) {
+        streams.remove(server);
+        serving.remove(server);
+    }
+
+    /** Counts a write, and returns the replication ID under which it was made. */
+    String wrote(ModelServer primary) {
+        stream(primary).offset += BYTES_PER_WRITE;
+        stream(primary).changes++;
+        return stream(primary).id;
+    }
+
+    /** Follows promotions and replication. */
+    void update(ModelCluster model) {
+        for (ModelServer server : model.servers) {
+            Stream stream = stream(server);
+            if (server.isPrimary() && !stream.primary) {
+                stream.previousId = stream.id;
+                stream.forkOffset = stream.offset;
+                stream.id = "history-" + ++lastId;
+            }
+            stream.primary = server.isPrimary();
+        }
+        for (ModelServer server : model.servers) {
+            ModelServer primary = model.byId(server.primaryId);
+            if (primary != null && model.isInSync(server, primary)) {
+                resync(stream(server), stream(primary));
+            }
+        }
+    }
+
+    private static void resync(Stream replica, Stream primary) {
+        boolean sameHistory = replica.id.equals(primary.id);
+        if (sameHistory || (replica.id.equals(primary.previousId) && replica.offset <= primary.forkOffset)) {
+            replica.changes += (primary.offset - replica.offset) / BYTES_PER_WRITE;
+            replica.previousId = sameHistory ? replica.previousId : replica.id;
+            replica.forkOffset = sameHistory ? replica.forkOffset : replica.offset;
+        } else {
+            replica.previousId = "";
+            replica.forkOffset = -1;
+            replica.backlogStart = primary.offset + 1;
+            primary.changes = 0;
+            primary.lastSave++;
+        }
+        replica.id = primary.id;
+        replica.offset = primary.offset;
+    }
+
+    private Stream stream(ModelServer server) {
+        return streams.computeIfAbsent(server, key -> {
+            Stream stream = new Stream();
+            stream.runId = "run-" + ++lastId;
+            stream.id = "history-" + lastId;
+            stream.primary = server.isPrimary();
+            return stream;
+        });
+    }
+
+    /** Something has failed less than a node timeout ago. */
+    void failed() {
+        noticed = false;
+    }
+
+    /** More than a node timeout has passed. */
+    void timePassed(ModelCluster model) {
+        noticed = true;
+        serving.clear();
+        model.servers.stream()
+                .filter(server -> server.running && new ModelTime(model).reachesMajority(server))
+                .forEach(serving::add);
+    }
+
+    boolean isServing(ModelServer server) {
+        return server.running && serving.contains(server);
+    }
+
+    ShardsView of(ModelCluster model) {
+        return new ShardsView(model.view().nodes().stream()
+                .map(node -> node(node, model.servers.get(node.node().ordinal())))
+                .toList());
+    }
+
+    private ShardNode node(ShardNode node, ModelServer server) {
+        if (server.side != 0) {
+            return ShardNode.silent(
+                    pod(node.node(), State.UNREACHABLE, Data.NONE, Optional.empty()),
+                    node.machine(),
+                    "",
+                    node.shardLabel());
+        }
+        if (!node.isUp()) {
+            return node;
+        }
+        Data plain = node.node().data();
+        Stream stream = stream(server);
+        Data data = new Data(
+                plain.role(),
+                stream.id,
+                stream.previousId,
+                stream.offset,
+                plain.keys(),
+                plain.primaryHost(),
+                plain.linkUp(),
+                plain.version(),
+                false,
+                server.diskFull,
+                false,
+                plain.linkDownMillis(),
+                new WriteProgress(
+                        stream.forkOffset, stream.changes, stream.runId, stream.lastSave, stream.backlogStart));
+        Optional<NodeIssue> issue =
+                server.diskFull ? Optional.of(new NodeIssue("DiskWritesFailing", "rejects writes")) : Optional.empty();
+        List<ClusterNodesEntry> entries = noticed
+                ? node.entries()
+                : node.entries().stream().map(AccidentView::recent).toList();
+        return new ShardNode(
+                pod(node.node(), State.UP, data, issue),
+                node.machine(),
+                "",
+                node.shardLabel(),
+                node.id(),
+                node.key(),
+                node.uptimeMillis(),
+                server.electable ? 0 : Long.MAX_VALUE,
+                isServing(server),
+                node.memory(),
+                entries);
+    }
+
+    private static ClusterNodesEntry recent(ClusterNodesEntry entry) {
+        return new ClusterNodesEntry(
+                entry.id(),
+                entry.ip(),
+                entry.self(),
+                entry.primary(),
+                entry.primaryId(),
+                false,
+                entry.connected(),
+                Math.min(entry.silentMillis(), 1000),
+                entry.configEpoch(),
+                entry.slots(),
+                entry.migratingSlots());
+    }
+
+    private static NodeView pod(NodeView pod, State state, Data data, Optional<NodeIssue> issue) {
+        return new NodeView(pod.pod(), pod.ordinal(), pod.uid(), pod.ip(), state, false, pod.roleLabel(), data, issue);
+    }
+}
