@@ -13,6 +13,7 @@
   <properties>
     <!-- All other modules wait for these tests. -->
     <it.forks>5</it.forks>
+    <jackson3.version>3.1.8</jackson3.version>
   </properties>
 
   <dependencies>
@@ -86,6 +87,13 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Payloads of Spring Boot 4 apps contain its trees. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

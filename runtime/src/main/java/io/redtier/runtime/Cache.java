@@ -82,7 +82,8 @@ public interface Cache<T> {
      * policy has a negative ttl, else it invalidates.
      *
      * <p>With strategy {@code WriteBehind} it is kept in Redis and written to the origin later, see {@link
-     * WriteBehind}; what is too large is an IllegalArgumentException then. The first read after it counts as a load.
+     * WriteBehind}; a value that is too large, or would lose data as JSON, is an IllegalArgumentException then. The first
+     * read after it counts as a load.
      *
      * @return whether it was stored; false if it is too large (the key is invalidated then) or Redis is unavailable
      * @throws RedisUnavailableException  only with {@code onRedisFailure: Fail}, or strategy {@code WriteBehind}

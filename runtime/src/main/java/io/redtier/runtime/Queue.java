@@ -27,8 +27,8 @@ public interface Queue<T> {
      * Adds jobs, a thousand in one round trip. All are checked before the first is sent.
      *
      * @return what became of each, in their order
-     * @throws IllegalArgumentException  if a payload is null, too large or no JSON, or an id is too long; nothing was
-     * added
+     * @throws IllegalArgumentException  if a payload is null or too large, cannot be written as JSON or would lose data
+     * as JSON, or an id is too long; nothing was added
      * @throws RedisUnavailableException if Redis did not answer: some may have been added, which a second call with the
      * same ids does not add again
      */

@@ -8,6 +8,7 @@ import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
@@ -48,6 +49,7 @@ public final class Redtier implements AutoCloseable {
                 settings.connections(),
                 settings.instanceName,
                 json,
+                PayloadFormat.of(json, settings.allowLossyPayloads),
                 settings.meters,
                 settings.time,
                 settings.limitsInMemory);
@@ -367,6 +369,16 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder limitsInMemory(boolean enabled) {
             settings.limitsInMemory = enabled;
+            return this;
+        }
+
+        /**
+         * Sets whether queues and write-behind caches accept a value that loses data as JSON, as versions before 0.4.0
+         * did. The default is false, unless the system property {@code redtier.allowLossyPayloads} or
+         * REDTIER_ALLOW_LOSSY_PAYLOADS is true.
+         */
+        public Builder allowLossyPayloads(boolean allowed) {
+            settings.allowLossyPayloads = allowed;
             return this;
         }
 

@@ -39,6 +39,8 @@ final class RedtierSettings {
     String instanceName = hostName();
     boolean sharedRoundTrips = isOn("redtier.sharedRoundTrips", "REDTIER_SHARED_ROUND_TRIPS");
     boolean limitsInMemory = isOn("redtier.limitsInMemory", "REDTIER_LIMITS_IN_MEMORY");
+    boolean allowLossyPayloads = Boolean.parseBoolean(
+            System.getProperty("redtier.allowLossyPayloads", System.getenv("REDTIER_ALLOW_LOSSY_PAYLOADS")));
     final List<Consumer<PolicyDocument>> listeners = new ArrayList<>();
     Supplier<List<String>> untrustedProxies = List::of;
     Supplier<GatewayCalls> gatewayCalls = () -> null;

@@ -23,6 +23,7 @@ import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.identity.Identities;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
 import io.redtier.runtime.limit.InMemoryDecisions;
@@ -64,7 +65,7 @@ public final class HandleFactory implements AutoCloseable {
     private static final long FILE_INTERVAL_SECONDS = 2;
     private static final Duration FIRST_KEYS_TIMEOUT = Duration.ofSeconds(3);
 
-    private final ObjectMapper json;
+    private final PayloadFormat payloads;
     /** For cached values: reads sets in their order. */
     private final ObjectMapper cacheJson;
 
@@ -87,6 +88,7 @@ public final class HandleFactory implements AutoCloseable {
     /**
      * @param instanceName name of this instance in reports
      * @param json         writes and reads values
+     * @param payloads     writes and reads jobs and write-behind changes
      * @param registry     the application's
      * @param limitsInMemory whether rate limits may decide without a round trip
      */
@@ -94,13 +96,14 @@ public final class HandleFactory implements AutoCloseable {
             ConnectionSettings connections,
             String instanceName,
             ObjectMapper json,
+            PayloadFormat payloads,
             MeterRegistry registry,
             Time time,
             boolean limitsInMemory) {
         // Besides those of the application's registry: they are what an instance reports to the operator.
         SimpleMeterRegistry own = new SimpleMeterRegistry();
         RecentCounts counts = new RecentCounts(own, System::nanoTime);
-        this.json = json;
+        this.payloads = payloads;
         this.cacheJson = WholeJson.keepingOrder(json);
         this.meters = new CompositeMeterRegistry().add(registry).add(own);
         this.time = time;
@@ -206,7 +209,7 @@ public final class HandleFactory implements AutoCloseable {
         PendingWrites<T> changes = (PendingWrites<T>) pendingWrites.computeIfAbsent(
                 new CacheHandle(name, type),
                 handle -> new PendingWrites<>(
-                        name, cacheJson, type, policies, earlier, reason -> cacheWorkers.reportAltered(name, reason)));
+                        name, payloads, type, policies, earlier, reason -> cacheWorkers.reportAltered(name, reason)));
         return changes;
     }
 
@@ -221,7 +224,7 @@ public final class HandleFactory implements AutoCloseable {
     public <T> Queue<T> queue(String name, JavaType type) {
         return new StreamQueue<>(
                 name,
-                json,
+                payloads,
                 type,
                 policies,
                 backgroundTasks.notifier,

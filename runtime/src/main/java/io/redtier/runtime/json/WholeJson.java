@@ -37,13 +37,18 @@ public final class WholeJson<T> {
         this.type = type;
         this.reader = json.readerFor(type).without(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         this.writer = json.writerFor(type);
-        this.writerWithZones = writer.without(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-                .without(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
-                .with(SerializationFeature.WRITE_DATES_WITH_ZONE_ID);
+        this.writerWithZones = withZones(writer);
         this.checked = JsonFactory.FORMAT_NAME_JSON.equals(json.getFactory().getFormatName());
         this.exact = JsonShape.of(type)
                 .filter(shape -> shape.fidelity() == JsonShape.Fidelity.EXACT)
                 .isPresent();
+    }
+
+    /** Returns a writer whose dates are ISO 8601 strings with their zone. */
+    static ObjectWriter withZones(ObjectWriter writer) {
+        return writer.without(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                .without(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+                .with(SerializationFeature.WRITE_DATES_WITH_ZONE_ID);
     }
 
     /** Returns a copy of a mapper that reads sets in their stored order, or the mapper itself if it cannot be copied. */

@@ -5,20 +5,37 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.NewJob;
-import io.redtier.runtime.json.TypedJson;
+import io.redtier.runtime.json.PayloadFormat;
+import io.redtier.runtime.json.PayloadJson;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Encodes payloads and events of one queue as JSON. Thread-safe. */
 final class JobCodec<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(JobCodec.class);
     private static final int LARGEST_PAYLOAD = 1 << 20;
     private static final ObjectMapper EVENTS = new ObjectMapper();
 
     private final String queue;
-    private final TypedJson<T> json;
+    private final PayloadJson<T> json;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
-    JobCodec(String queue, ObjectMapper json, JavaType type) {
+    JobCodec(String queue, PayloadFormat format, JavaType type) {
         this.queue = queue;
-        this.json = new TypedJson<>("queue \"" + queue + '"', json, type);
+        this.json = new PayloadJson<>("queue \"" + queue + '"', format, type, this::warnOnce);
+    }
+
+    private void warnOnce(String loss) {
+        if (warned.compareAndSet(false, true)) {
+            LOG.warn("a job of queue \"{}\" loses data as JSON, which allowLossyPayloads permits: {}", queue, loss);
+        }
+    }
+
+    /** Notes that this process has workers for the payloads that it encodes. */
+    void noteWorkers() {
+        json.noteConsumer();
     }
 
     QueueStore.Sent encode(NewJob<? extends T> job) {

@@ -1,7 +1,6 @@
 package io.redtier.runtime.queue;
 
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.JobHandler;
 import io.redtier.runtime.JobInfo;
@@ -11,6 +10,7 @@ import io.redtier.runtime.Queue;
 import io.redtier.runtime.QueueStats;
 import io.redtier.runtime.Workers;
 import io.redtier.runtime.document.QueueEntry;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.queue.QueueStore.Sent;
@@ -55,7 +55,7 @@ public final class StreamQueue<T> implements Queue<T> {
      */
     public StreamQueue(
             String name,
-            ObjectMapper json,
+            PayloadFormat json,
             JavaType type,
             PolicyStore policies,
             PubSubNotifier notifier,
@@ -115,6 +115,7 @@ public final class StreamQueue<T> implements Queue<T> {
             throw new IllegalArgumentException("the handler of queue \"" + name + "\" must not be null");
         }
         store();
+        codec.noteWorkers();
         StreamWorkers<T> workers = new StreamWorkers<>(
                 name, codec, handler, () -> site(policies.current()), notifier, meters, running::remove);
         running.add(workers);

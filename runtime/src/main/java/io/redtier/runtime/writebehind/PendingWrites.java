@@ -7,8 +7,8 @@ import io.redtier.runtime.WriteBehindFullException;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.CacheEntry.WriteBehind;
-import io.redtier.runtime.json.NotWholeException;
-import io.redtier.runtime.json.TypedJson;
+import io.redtier.runtime.json.PayloadFormat;
+import io.redtier.runtime.json.PayloadJson;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
@@ -26,10 +26,8 @@ public final class PendingWrites<T> {
     private static final WriteBehind LEFT_OVER = new WriteBehind(Duration.ofSeconds(1), 100, 1, 5);
 
     private final String cache;
-    private final TypedJson<T> json;
+    private final PayloadJson<T> json;
     private final WholeJson<T> checked;
-    private final boolean isTyped;
-    private final Consumer<String> alteredValues;
     private final PolicyStore policies;
     private final PreviousWriteLocations earlier;
 
@@ -42,22 +40,24 @@ public final class PendingWrites<T> {
      */
     public PendingWrites(
             String cache, ObjectMapper json, JavaType type, PolicyStore policies, PreviousWriteLocations earlier) {
-        this(cache, json, type, policies, earlier, reason -> {});
+        this(cache, PayloadFormat.of(json, false), type, policies, earlier, reason -> {});
     }
 
     /** @param alteredValues is told why a change is recorded with less than its value had */
     public PendingWrites(
             String cache,
-            ObjectMapper json,
+            PayloadFormat format,
             JavaType type,
             PolicyStore policies,
             PreviousWriteLocations earlier,
             Consumer<String> alteredValues) {
-        this.isTyped = !type.isJavaLangObject();
-        this.alteredValues = alteredValues;
         this.cache = cache;
-        this.json = new TypedJson<>("cache \"" + cache + '"', json, type);
-        this.checked = new WholeJson<>(json, type);
+        this.json = new PayloadJson<>(
+                "cache \"" + cache + '"',
+                format,
+                type,
+                loss -> alteredValues.accept("a write-behind change loses data when serialized as JSON: " + loss));
+        this.checked = new WholeJson<>(format.mapper(), type);
         this.policies = policies;
         this.earlier = earlier;
     }
@@ -66,8 +66,13 @@ public final class PendingWrites<T> {
         return cache;
     }
 
+    /** Notes that this process flushes the changes that it records. */
+    void noteFlusher() {
+        json.noteConsumer();
+    }
+
     T read(byte[] value) throws IOException {
-        return checked.readTrusted(value);
+        return json.read(value);
     }
 
     /** As {@link #read}, and fails if the change was recorded as another type. */
@@ -173,20 +178,7 @@ public final class PendingWrites<T> {
     /** Replaces a pending change of the same key; returns whether there was one. */
     boolean replace(Site site, String key, T value) {
         // Without limits on number and size: it replaces another change, and the current policy does not limit it.
-        return site.partitionOf(key(key)).replace(key, toJson(value), Long.MAX_VALUE) == Partition.Append.NOTED;
-    }
-
-    /** A change is recorded even if JSON alters it: the origin gets the same JSON, and a rejected change would be lost. */
-    private byte[] toJson(T value) {
-        try {
-            return isTyped && value != null ? checked.write(value) : json.write(value);
-        } catch (NotWholeException e) {
-            alteredValues.accept("a write-behind change loses data when serialized as JSON: " + e.getMessage());
-            return json.write(value);
-        } catch (IOException e) {
-            // Throws the same failure, with the cache's name.
-            return json.write(value);
-        }
+        return site.partitionOf(key(key)).replace(key, json.write(value), Long.MAX_VALUE) == Partition.Append.NOTED;
     }
 
     private String key(String key) {
@@ -198,7 +190,7 @@ public final class PendingWrites<T> {
     }
 
     private byte[] written(Site site, String key, T value) {
-        byte[] written = toJson(value);
+        byte[] written = json.write(value);
         long largest = site.policy().storage().maxValueSize();
         if (written.length > largest) {
             throw new IllegalArgumentException("the value of key \"" + key + "\" for cache \"" + cache + "\" is "

@@ -52,6 +52,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
                     + "\" must not be null; pass a writer that stores changes in the origin");
         }
         pendingWrites.site();
+        pendingWrites.noteFlusher();
         Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, this::stats, meters);
         running.add(flusher);
         flusher.start();

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.redis.PubSubNotifier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +18,7 @@ class StreamWorkersTest {
         try (PubSubNotifier notifier = new PubSubNotifier();
                 StreamWorkers<String> workers = new StreamWorkers<>(
                         "mail",
-                        new JobCodec<>("mail", json, json.constructType(String.class)),
+                        new JobCodec<>("mail", PayloadFormat.of(json, false), json.constructType(String.class)),
                         job -> {},
                         () -> {
                             claims.incrementAndGet();

@@ -1,0 +1,42 @@
+package io.redtier.runtime.json;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.List;
+
+/** Decides which fields of a payload must arrive. Pure functions. */
+final class DataFields {
+    private DataFields() {}
+
+    /** Compilers and tools put {@code $} into the names of their own fields, such as the delegate of a lazy Kotlin property. */
+    static boolean holdsData(Field field) {
+        return !Modifier.isTransient(field.getModifiers())
+                && !field.getName().contains("$")
+                && field.trySetAccessible();
+    }
+
+    /** Returns whether the application has declared that a field is not part of the value. */
+    static boolean isIgnored(ObjectMapper json, Field field, Class<?> owner) {
+        JsonIgnore annotation = field.getAnnotation(JsonIgnore.class);
+        if (annotation != null && annotation.value()) {
+            return true;
+        }
+        BeanDescription writing = json.getSerializationConfig().introspect(json.constructType(owner));
+        if (json.getSerializationConfig()
+                .getDefaultPropertyIgnorals(owner, writing.getClassInfo())
+                .findIgnoredForSerialization()
+                .contains(field.getName())) {
+            return true;
+        }
+        // Only the description for reading lists ignored getters, and only after it has collected its properties.
+        BeanDescription reading = json.getDeserializationConfig().introspect(writing.getType());
+        List<BeanPropertyDefinition> unused = reading.findProperties();
+        return reading.getIgnoredPropertyNames().contains(field.getName())
+                && writing.findProperties().stream()
+                        .noneMatch(property -> property.getInternalName().equals(field.getName()));
+    }
+}
