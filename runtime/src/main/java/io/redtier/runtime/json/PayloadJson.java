@@ -131,6 +131,28 @@ public final class PayloadJson<T> {
         }
     }
 
+    /**
+     * As {@link #read}, but skips properties that the type lacks. Only for callers that leave the stored JSON in place.
+     *
+     * @throws IOException if a property of the type is missing or has another type
+     */
+    public T readKnownProperties(byte[] stored) throws IOException {
+        try {
+            return read(stored);
+        } catch (IOException unreadable) {
+            try {
+                T value = readLeniently(stored);
+                JsonNode tree = json.readTree(stored);
+                if (contains(tree, tree(writer, value)) || contains(tree, tree(writerWithZones, value))) {
+                    return value;
+                }
+            } catch (JsonProcessingException alsoUnreadable) {
+                throw unreadable;
+            }
+            throw unreadable;
+        }
+    }
+
     private T decode(byte[] stored) throws IOException {
         try {
             return reader.readValue(stored);

@@ -19,11 +19,13 @@ final class JobCodec<T> {
     private static final ObjectMapper EVENTS = new ObjectMapper();
 
     private final String queue;
+    private final UnreadableJobs unreadable;
     private final PayloadJson<T> json;
     private final AtomicBoolean warned = new AtomicBoolean();
 
     JobCodec(String queue, PayloadFormat format, JavaType type) {
         this.queue = queue;
+        this.unreadable = new UnreadableJobs(queue);
         this.json = new PayloadJson<>("queue \"" + queue + '"', format, type, this::warnOnce);
     }
 
@@ -51,6 +53,20 @@ final class JobCodec<T> {
     /** @throws IOException if it is no JSON of this type */
     T decode(byte[] payload) throws IOException {
         return json.read(payload);
+    }
+
+    /** As {@link #decode}, with an exception that no handler can throw. */
+    T decodeForHandler(byte[] payload) throws UnreadablePayload {
+        try {
+            return decode(payload);
+        } catch (IOException e) {
+            throw new UnreadablePayload(e);
+        }
+    }
+
+    /** Returns what takes the jobs that {@link #decode} rejects. */
+    UnreadableJobs unreadable() {
+        return unreadable;
     }
 
     static byte[] encode(JobEvent event) {

@@ -1,5 +1,6 @@
 package io.redtier.runtime.queue;
 
+import io.redtier.runtime.json.UnreadableData;
 import java.time.Duration;
 
 /** Describes why an attempt of a job failed. Pure functions. */
@@ -25,6 +26,9 @@ final class JobErrors {
         }
         if (stop == Stop.CLOSED) {
             return "its worker was stopped";
+        }
+        if (error instanceof UnreadablePayload) {
+            return UnreadableData.expired(error.getMessage());
         }
         String text = exhausted ? error.getMessage() : describe(error);
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;

@@ -38,6 +38,9 @@ final class JobRun<T> {
     /** Brings the next job with the end of this one; null: none is known. */
     private NextJobs.Turn turn;
 
+    /** Whether the job has waited too long for an instance that can read it. */
+    private boolean expired;
+
     private volatile long deadline;
     private volatile int progress;
     /** Guarded by this: the thread while the handler runs, and why it was interrupted. */
@@ -72,7 +75,11 @@ final class JobRun<T> {
         Throwable error = claimed.exhausted()
                 ? new IOException("its worker died, or was silent for longer than visibilityTimeout")
                 : handle();
-        JobEvent.Type result = finish(error);
+        if (error instanceof UnreadablePayload && persist(END, () -> giveBack(error.getMessage())) && !expired) {
+            meters.unreadable(System.nanoTime() - started);
+            return null;
+        }
+        JobEvent.Type result = error instanceof UnreadablePayload && !expired ? null : finish(error);
         if (result == null) {
             meters.lost();
             LOG.warn(
@@ -87,6 +94,12 @@ final class JobRun<T> {
                 : null;
     }
 
+    private boolean giveBack(String reason) {
+        UnreadableJobs.Outcome outcome = codec.unreadable().giveBack(site.store(), claimed, reason);
+        expired = outcome == UnreadableJobs.Outcome.EXPIRED;
+        return outcome != UnreadableJobs.Outcome.LOST;
+    }
+
     private boolean beginNext() {
         turn.begin();
         return true;
@@ -95,7 +108,7 @@ final class JobRun<T> {
     /** Calls the handler; returns its error, or null. */
     private Throwable handle() {
         try {
-            T payload = codec.decode(claimed.payload());
+            T payload = codec.decodeForHandler(claimed.payload());
             synchronized (this) {
                 if (stopped != Stop.NONE) {
                     return new InterruptedException();
@@ -127,7 +140,7 @@ final class JobRun<T> {
         }
         // A job that is returned on close has not failed.
         boolean spared = stop == Stop.CLOSED;
-        boolean last = !spared && claimed.counted() >= site.policy().maxAttempts();
+        boolean last = !spared && (expired || claimed.counted() >= site.policy().maxAttempts());
         JobEvent.Type result = last ? JobEvent.Type.Dead : JobEvent.Type.Failed;
         if (!persist(END, () -> fail(error, stop, spared, result))) {
             return null;

@@ -26,6 +26,11 @@ public final class QueueMeters {
         registry.timer("redtier.queue.jobs", "queue", queue, "result", name).record(nanos, TimeUnit.NANOSECONDS);
     }
 
+    void unreadable(long nanos) {
+        registry.timer("redtier.queue.jobs", "queue", queue, "result", "unreadable")
+                .record(nanos, TimeUnit.NANOSECONDS);
+    }
+
     void lost() {
         registry.counter("redtier.queue.lost", "queue", queue).increment();
     }

@@ -6,8 +6,6 @@ import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,18 +40,11 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
     }
 
     private CompletionStage<T> load(List<Site> sites, String key, AsyncCacheLoader<? extends T> loader) {
-        return CompletableFuture.supplyAsync(() -> changes.waiting(sites, key), operations.callbacks())
+        return CompletableFuture.supplyAsync(
+                        () -> pendingWrites.serve(changes.waiting(sites, key)), operations.callbacks())
                 .thenCompose(waiting -> waiting == null
                         ? loader.load(key).thenApply(value -> value)
-                        : CompletableFuture.completedFuture(read(waiting)));
-    }
-
-    private T read(byte[] waiting) {
-        try {
-            return pendingWrites.read(waiting);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+                        : CompletableFuture.completedFuture(waiting.value()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.redtier.runtime.BatchWriter.Change;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.ChangeRefusedException;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.json.UnreadableData;
 import io.redtier.runtime.writebehind.Partition.Ended;
 import io.redtier.runtime.writebehind.Partition.Entry;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
@@ -71,8 +72,8 @@ record BatchRound<T>(
         Turn turn = new Turn(partition, taken.token(), passed, lease);
         long before = written.get();
         Map<Group<T>, Throwable> failed = new LinkedHashMap<>();
-        List<Group<T>> unreadable = new ArrayList<>();
-        List<Group<T>> groups = groups(taken.entries(), passed, unreadable, failed);
+        List<UnreadableChanges.Change> unreadable = new ArrayList<>();
+        List<Group<T>> groups = groups(taken.entries(), passed, unreadable);
         List<Group<T>> untried = new ArrayList<>();
         if (!groups.isEmpty()) {
             Throwable error = attempt(groups, turn);
@@ -90,14 +91,21 @@ record BatchRound<T>(
         if (isOver(lease)) {
             return Result.GIVEN_UP;
         }
+        skip(site, turn, unreadable);
         if (failed.isEmpty() && untried.isEmpty()) {
-            return Result.WRITTEN;
+            return unreadable.isEmpty() ? Result.WRITTEN : Result.SOME_FAILED;
         }
         boolean counted = true;
         for (Map.Entry<Group<T>, Throwable> one : failed.entrySet()) {
             Group<T> group = one.getKey();
-            boolean counts = unreadable.contains(group) || counts(group, one.getValue(), before, passed);
-            if (!counts || !fail(site, partition, group, one.getValue())) {
+            boolean counts = counts(group, one.getValue(), before, passed);
+            if (!counts
+                    || !fail(
+                            site,
+                            partition,
+                            group.ended(),
+                            one.getValue().toString(),
+                            site.settings().maxAttempts())) {
                 passed.failed(group.ended(), written.get());
             } else {
                 passed.remove(group.key());
@@ -115,6 +123,26 @@ record BatchRound<T>(
         return Result.IN_DOUBT;
     }
 
+    /** Leaves unreadable changes pending for another instance, unless they have waited too long. */
+    private void skip(Site site, Turn turn, List<UnreadableChanges.Change> unreadable) {
+        List<Boolean> expired = pendingWrites.unreadable().record(turn.partition, unreadable);
+        for (int i = 0; i < unreadable.size(); i++) {
+            Ended ended = unreadable.get(i).ended();
+            if (expired.get(i)
+                    && fail(
+                            site,
+                            turn.partition,
+                            ended,
+                            UnreadableData.expired(unreadable.get(i).reason()),
+                            1)) {
+                turn.passed.remove(ended.key());
+            } else {
+                turn.passed.unreadable(ended);
+                count("unreadable", 1);
+            }
+        }
+    }
+
     private boolean counts(Group<T> group, Throwable error, long before, SkippedChanges passed) {
         // The change is hardly the reason for a lack of memory.
         return error instanceof ChangeRefusedException
@@ -127,7 +155,7 @@ record BatchRound<T>(
     }
 
     private List<Group<T>> groups(
-            List<Entry> entries, SkippedChanges passed, List<Group<T>> unreadable, Map<Group<T>, Throwable> failed) {
+            List<Entry> entries, SkippedChanges passed, List<UnreadableChanges.Change> unreadable) {
         Map<String, List<Entry>> byKey = new LinkedHashMap<>();
         entries.forEach(entry ->
                 byKey.computeIfAbsent(entry.key(), key -> new ArrayList<>()).add(entry));
@@ -138,9 +166,7 @@ record BatchRound<T>(
             try {
                 groups.add(new Group<>(ended, new Change<>(key, pendingWrites.read(newest.value()), newest.version())));
             } catch (IOException e) {
-                Group<T> group = new Group<>(ended, null);
-                unreadable.add(group);
-                failed.put(group, e);
+                unreadable.add(new UnreadableChanges.Change(ended, newest.id(), e.getMessage()));
             }
         });
         return groups;
@@ -204,20 +230,19 @@ record BatchRound<T>(
     }
 
     /** Whether the change is a dead letter now. */
-    private boolean fail(Site site, Partition partition, Group<T> group, Throwable error) {
-        String text = error.toString();
+    private boolean fail(Site site, Partition partition, Ended change, String text, int maxAttempts) {
         String shortened = text.length() > LONGEST_ERROR ? text.substring(0, LONGEST_ERROR) : text;
-        if (!partition.fail(flusher, group.ended(), shortened, site.settings().maxAttempts())) {
+        if (!partition.fail(flusher, change, shortened, maxAttempts)) {
             return false;
         }
         count("dead", 1);
         LOG.error(
                 "the change to key {} of cache \"{}\" was moved to the dead letters: {}",
-                group.key(),
+                change.key(),
                 site.cache(),
                 shortened);
         // It holds what was not written.
-        values.invalidate(group.key());
+        values.invalidate(change.key());
         return true;
     }
 

@@ -29,6 +29,10 @@ final class PartitionFlusher<T> implements Runnable {
     private static final Duration LONGEST_WRITE = Duration.ofMinutes(1);
     private static final Duration ADOPT_INTERVAL = Duration.ofSeconds(5);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+    /** Longer than {@link #LONGEST_PAUSE}, so that every other flusher tries to acquire the partition meanwhile. */
+    private static final Duration OFFER_DURATION = Duration.ofSeconds(2);
+    /** Leaves time between two offers to write the changes that this instance can read. */
+    private static final Duration OFFER_INTERVAL = Duration.ofSeconds(8);
 
     private final int number;
     private final PendingWrites<T> pendingWrites;
@@ -41,6 +45,7 @@ final class PartitionFlusher<T> implements Runnable {
 
     private boolean troubled;
     private long adoptedAt = System.nanoTime();
+    private long offeredAt = System.nanoTime() - OFFER_INTERVAL.toNanos();
 
     /**
      * @param number   of the partition
@@ -97,7 +102,7 @@ final class PartitionFlusher<T> implements Runnable {
             }
             troubled = false;
             each.run();
-            return pause;
+            return offerPartition() ? OFFER_DURATION : pause;
         } catch (RedisUnavailableException | UnknownPolicyException e) {
             if (!troubled) {
                 LOG.warn(
@@ -111,6 +116,18 @@ final class PartitionFlusher<T> implements Runnable {
             LOG.error("writing changes of cache \"{}\" failed, retrying", pendingWrites.cache(), e);
         }
         return LONGEST_PAUSE;
+    }
+
+    /** Releases the partition if it has changes that only another instance can read; returns whether it did. */
+    private boolean offerPartition() {
+        if (System.nanoTime() - offeredAt < OFFER_INTERVAL.toNanos()
+                || passed.values().stream().noneMatch(SkippedChanges::metUnreadable)) {
+            return false;
+        }
+        offeredAt = System.nanoTime();
+        passed.keySet().forEach(partition -> partition.release(round.flusher()));
+        passed.clear();
+        return true;
     }
 
     /** @param earlier previous locations that may have failed changes */

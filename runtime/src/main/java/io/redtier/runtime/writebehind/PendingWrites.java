@@ -2,6 +2,7 @@ package io.redtier.runtime.writebehind;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.runtime.Lookup;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.WriteBehindFullException;
 import io.redtier.runtime.document.CacheEntry;
@@ -18,9 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Records and finds the pending changes of one cache, in current and previous locations. Thread-safe. */
 public final class PendingWrites<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingWrites.class);
     private static final int MAX_KEY_LENGTH = 1024;
     /** For changes from before the cache got another strategy: written soon, polled once a second. */
     private static final WriteBehind LEFT_OVER = new WriteBehind(Duration.ofSeconds(1), 100, 1, 5);
@@ -28,6 +32,7 @@ public final class PendingWrites<T> {
     private final String cache;
     private final PayloadJson<T> json;
     private final WholeJson<T> checked;
+    private final UnreadableChanges unreadable;
     private final PolicyStore policies;
     private final PreviousWriteLocations earlier;
 
@@ -58,6 +63,7 @@ public final class PendingWrites<T> {
                 type,
                 loss -> alteredValues.accept("a write-behind change loses data when serialized as JSON: " + loss));
         this.checked = new WholeJson<>(format.mapper(), type);
+        this.unreadable = new UnreadableChanges(cache);
         this.policies = policies;
         this.earlier = earlier;
     }
@@ -73,6 +79,25 @@ public final class PendingWrites<T> {
 
     T read(byte[] value) throws IOException {
         return json.read(value);
+    }
+
+    UnreadableChanges unreadable() {
+        return unreadable;
+    }
+
+    /**
+     * Returns a pending change for a reader of the cache, without the properties that this instance does not know.
+     *
+     * @param value null if no change is pending
+     * @return null if there is no change, or it is of another type
+     */
+    Lookup<T> serve(byte[] value) {
+        try {
+            return value == null ? null : new Lookup<>(json.readKnownProperties(value), Lookup.Source.HIT);
+        } catch (IOException e) {
+            LOG.debug("cache \"{}\" cannot serve a pending change: {}", cache, e.getMessage());
+            return null;
+        }
     }
 
     /** As {@link #read}, and fails if the change was recorded as another type. */

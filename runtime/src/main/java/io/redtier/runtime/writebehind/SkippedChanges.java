@@ -38,6 +38,7 @@ final class SkippedChanges {
     private int reads;
     private boolean atEnd;
     private int outages;
+    private boolean metUnreadable;
 
     /**
      * The change after which to continue.
@@ -67,6 +68,7 @@ final class SkippedChanges {
         boolean anew = taken.token() != token;
         if (anew) {
             failures.clear();
+            metUnreadable = false;
             outages = 0;
             reads = 0;
         }
@@ -116,6 +118,17 @@ final class SkippedChanges {
         failures.put(
                 change.key(),
                 before == null ? new Failure(ids, 0, false) : new Failure(ids, before.written(), before.alone()));
+    }
+
+    /** Records that this instance cannot read a change. */
+    void unreadable(Partition.Ended change) {
+        leave(change);
+        metUnreadable = true;
+    }
+
+    /** Returns whether an unreadable change was skipped since the partition was acquired. */
+    boolean metUnreadable() {
+        return metUnreadable;
     }
 
     /** Records that a change was written, or became a dead letter. */

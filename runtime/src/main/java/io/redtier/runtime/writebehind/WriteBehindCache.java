@@ -64,8 +64,8 @@ public final class WriteBehindCache<T> implements Cache<T> {
             return loader;
         }
         return key -> {
-            byte[] waiting = waiting(sites, key);
-            return waiting == null ? loader.load(key) : pendingWrites.read(waiting);
+            Lookup<T> waiting = pendingWrites.serve(waiting(sites, key));
+            return waiting == null ? loader.load(key) : waiting.value();
         };
     }
 
@@ -231,11 +231,11 @@ public final class WriteBehindCache<T> implements Cache<T> {
         Map<String, T> found = new HashMap<>();
         Set<String> others = new LinkedHashSet<>();
         for (String key : keys) {
-            byte[] waiting = waiting(sites, key);
+            Lookup<T> waiting = pendingWrites.serve(waiting(sites, key));
             if (waiting == null) {
                 others.add(key);
             } else {
-                found.put(key, pendingWrites.read(waiting));
+                found.put(key, waiting.value());
             }
         }
         Map<String, ? extends T> loaded = others.isEmpty() ? Map.of() : loader.loadAll(others);
