@@ -112,7 +112,7 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
                 Compression.unpack(stored, bodyStart, LabeledEntry.MAX_BODY));
     }
 
-    private static Decoded<LabeledEntry> fromFields(List<byte[]> parts) throws IOException {
+    static Decoded<LabeledEntry> fromFields(List<byte[]> parts) throws IOException {
         List<byte[]> plain = new ArrayList<>(parts);
         byte[] label = {};
         int room = LabeledEntry.MAX_BODY;
@@ -133,7 +133,7 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
                 joined.metadata());
     }
 
-    private static byte[] withLabel(byte[] json, byte[] label) {
+    static byte[] withLabel(byte[] json, byte[] label) {
         byte[] both = Arrays.copyOf(json, json.length + label.length * DIGITS_PER_BYTE);
         for (int i = 0; i < label.length * DIGITS_PER_BYTE; i++) {
             both[json.length + i] = DIGITS[(label[i / DIGITS_PER_BYTE] >> 2 * (i % DIGITS_PER_BYTE)) & 3];
@@ -141,7 +141,7 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
         return both;
     }
 
-    private static int endOfJson(byte[] stored) {
+    static int endOfJson(byte[] stored) {
         int end = stored.length;
         while (end > 0 && digit(stored[end - 1]) >= 0) {
             end--;
@@ -150,7 +150,7 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
     }
 
     /** A line break that another client's JSON encoder appends is too short to be a byte of a label. */
-    private static byte[] label(byte[] stored, int start) {
+    static byte[] label(byte[] stored, int start) {
         byte[] label = new byte[(stored.length - start) / DIGITS_PER_BYTE];
         for (int i = 0, at = start; i < label.length; i++, at += DIGITS_PER_BYTE) {
             label[i] = (byte) (digit(stored[at])

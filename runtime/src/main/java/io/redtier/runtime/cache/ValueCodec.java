@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import io.redtier.runtime.json.WholeJson;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,11 +20,13 @@ final class ValueCodec<T> implements EntryCodec<T> {
     private final ObjectMapper json;
     private final JavaType type;
     private final WholeJson<T> values;
+    private final StructureLabel label;
 
     ValueCodec(ObjectMapper json, JavaType type) {
         this.json = json;
         this.type = type;
         this.values = new WholeJson<>(json, type);
+        this.label = new StructureLabel(json, type);
     }
 
     /**
@@ -37,10 +40,23 @@ final class ValueCodec<T> implements EntryCodec<T> {
     public List<byte[]> encode(T value, EntryMetadata metadata, Storage storage) throws IOException {
         byte[] plain = value == null ? NOTHING : values.write(value);
         if (storage.format() == Storage.Format.Hash) {
-            return HashFields.split(json.getFactory(), metadata, value == null ? null : plain, storage.compressAbove());
+            return fields(value == null ? null : plain, metadata, storage);
         }
-        byte[] packed = Compression.pack(plain, storage.compressAbove());
+        byte[] packed = Compression.pack(value == null ? plain : label.appendTo(plain), storage.compressAbove());
         return List.of(metadata.equals(EntryMetadata.NONE) ? packed : metadata.before(packed));
+    }
+
+    /** The label follows the value of the last field. */
+    private List<byte[]> fields(byte[] object, EntryMetadata metadata, Storage storage) throws IOException {
+        List<byte[]> parts =
+                new ArrayList<>(HashFields.split(json.getFactory(), metadata, object, storage.compressAbove()));
+        int last = parts.size() - 1;
+        if (last > 1) {
+            parts.set(
+                    last,
+                    Compression.pack(label.appendTo(Compression.unpack(parts.get(last), 0)), storage.compressAbove()));
+        }
+        return parts;
     }
 
     @Override
@@ -52,14 +68,14 @@ final class ValueCodec<T> implements EntryCodec<T> {
             byte[] stored = parts.get(0);
             boolean hasMetadata = EntryMetadata.isAtStartOf(stored);
             int start = hasMetadata ? EntryMetadata.LENGTH : 0;
-            return new Decoded<>(
-                    values.read(Compression.unpack(stored, start)),
-                    hasMetadata ? EntryMetadata.read(stored) : EntryMetadata.NONE);
+            byte[] plain = Compression.unpack(stored, start);
+            label.checkEndOf(plain);
+            return new Decoded<>(values.read(plain), hasMetadata ? EntryMetadata.read(stored) : EntryMetadata.NONE);
         }
-        Decoded<byte[]> joined = HashFields.join(parts);
-        return joined == null
-                ? null
-                : new Decoded<>(joined.value() == null ? null : values.read(joined.value()), joined.metadata());
+        Decoded<LabeledEntry> joined = LabeledCodec.fromFields(parts);
+        label.check(joined.value().label());
+        return new Decoded<>(
+                joined.value().isAbsence() ? null : values.read(joined.value().body()), joined.metadata());
     }
 
     /** Decodes a field of a stored Hash. */

@@ -60,7 +60,8 @@ class ValueCodecTest {
     void aHashHasAFieldForEachProperty() throws IOException {
         List<byte[]> parts = codec(Product.class).encode(LAMP, STAMP, storage(Storage.Format.Hash, null));
         List<String> texts = new ArrayList<>();
-        parts.subList(2, parts.size()).forEach(part -> texts.add(new String(part, StandardCharsets.UTF_8)));
+        parts.subList(2, parts.size())
+                .forEach(part -> texts.add(new String(part, StandardCharsets.UTF_8).stripTrailing()));
         assertThat(texts)
                 .containsExactly(
                         "id",
