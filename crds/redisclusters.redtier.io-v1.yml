@@ -1917,6 +1917,15 @@ spec:
                     - message: use a duration from 1s to 1h, such as 10s
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
+                  fenceIsolatedPrimary:
+                    description: 'Whether a primary rejects writes while it has no
+                      replica and reaches neither a majority of the sentinels nor
+                      the operator. A failover would discard these writes. If the
+                      other pods and the operator are down rather than cut off, writes
+                      fail although no failover can happen. Changing it restarts no
+                      pod. Default: true, but false for a RedisCluster that was created
+                      before version 0.4.0.'
+                    type: boolean
                   parallelSyncs:
                     default: 1
                     description: 'Number of replicas that resynchronize with the new
@@ -2497,6 +2506,10 @@ spec:
                       contain later writes.
                     type: string
                 type: object
+              lastFailoverRequest:
+                description: The value of the annotation redtier.io/failover that
+                  was last fulfilled. It does not take effect again.
+                type: string
               lastPrimary:
                 description: Name of the pod that was most recently the primary. It
                   is kept while there is no primary, so that the operator prefers
@@ -2553,6 +2566,11 @@ spec:
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
+              operatorLease:
+                description: The leader election Lease of the operator that wrote
+                  this status, as namespace/name, or none without leader election.
+                  The status is outdated while no operator renews that Lease.
+                type: string
               phase:
                 description: One-word summary of the state. The conditions give the
                   details.
@@ -2588,6 +2606,24 @@ spec:
                 description: Number of primaries that are ready and own slots. Only
                   in Cluster mode.
                 type: integer
+              primaryEpoch:
+                description: The latest primary and its configuration epoch, in Sentinel
+                  mode. The operator does not follow sentinels that have an earlier
+                  epoch.
+                properties:
+                  epoch:
+                    description: The sentinels' configuration epoch in which the pod
+                      became the primary. An election by the operator raises the epoch
+                      by one million.
+                    type: integer
+                  pod:
+                    description: Name of the primary's pod.
+                    type: string
+                  replicationId:
+                    description: Replication ID of the primary. Absent while the operator
+                      is electing the primary.
+                    type: string
+                type: object
               readyReplicas:
                 description: Number of replicas that are ready and in sync with the
                   primary. In Cluster mode, the lowest number of any shard.

@@ -32,6 +32,8 @@ data:
     cluster-require-full-coverage no
     maxmemory 67108864
     maxmemory-policy noeviction
+  identity: |
+    shop c1 c1
   sentinel.conf: |
     # Rendered from the RedisCluster; the operator tells sentinels what to watch.
     protected-mode no
@@ -41,6 +43,7 @@ data:
     sentinel resolve-hostnames no
     sentinel announce-hostnames no
   start.env: |
+    NAMESPACE=shop
     SHARDS=3
     PEERS="shop-0.shop-nodes.shop.svc shop-1.shop-nodes.shop.svc shop-2.shop-nodes.shop.svc shop-3.shop-nodes.shop.svc shop-4.shop-nodes.shop.svc shop-5.shop-nodes.shop.svc"
     GATE_SECONDS=17

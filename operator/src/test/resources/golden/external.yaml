@@ -35,6 +35,8 @@ data:
     tls-key-file /etc/redtier/tls/tls.key
     tls-port 6379
     tls-replication yes
+  identity: |
+    shop c1 c1
   sentinel.conf: |
     # Rendered from the RedisCluster; the operator tells sentinels what to watch.
     protected-mode no
@@ -51,6 +53,8 @@ data:
     tls-auth-clients no
     tls-replication yes
   start.env: |
+    FENCE_ISOLATED_PRIMARY=yes
+    NAMESPACE=shop
     REPLICAS=2
     FORMED=no
     SENTINELS="shop-sentinel-0.shop-sentinel-nodes.shop.svc shop-sentinel-1.shop-sentinel-nodes.shop.svc shop-sentinel-2.shop-sentinel-nodes.shop.svc"

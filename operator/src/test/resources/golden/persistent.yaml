@@ -28,6 +28,8 @@ data:
     # From spec.memory, spec.cluster and spec.config; also set on running nodes.
     maxmemory 67108864
     maxmemory-policy noeviction
+  identity: |
+    shop c1 c1
   sentinel.conf: |
     # Rendered from the RedisCluster; the operator tells sentinels what to watch.
     protected-mode no
@@ -37,6 +39,8 @@ data:
     sentinel resolve-hostnames no
     sentinel announce-hostnames no
   start.env: |
+    FENCE_ISOLATED_PRIMARY=yes
+    NAMESPACE=shop
     REPLICAS=2
     FORMED=no
     SENTINELS="shop-sentinel-0.shop-sentinel-nodes.shop.svc shop-sentinel-1.shop-sentinel-nodes.shop.svc shop-sentinel-2.shop-sentinel-nodes.shop.svc"

@@ -19,6 +19,7 @@ import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.leaderelection.LeadershipAware;
 import io.redtier.operator.migration.Migration;
 import io.redtier.operator.rediscluster.PlanStep.Executed;
+import io.redtier.operator.rediscluster.adoption.AdoptionStep;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
@@ -69,10 +70,12 @@ import io.redtier.operator.rediscluster.resources.Services;
 import io.redtier.operator.rediscluster.resources.TlsSecrets;
 import io.redtier.operator.rediscluster.resources.UsersSecret;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
+import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
+import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.webhook.InjectionSettings;
 import java.time.Clock;
 import java.time.Duration;
@@ -184,6 +187,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     private static final Duration AT_ONCE = Duration.ofMillis(1);
     private static final Duration IN_A_MOMENT = Duration.ofMillis(200);
 
+    private final AdoptionStep adoption;
     private final ObservationStep observation;
     private final ConfigStep config;
     private final ResourceStep resources;
@@ -216,6 +220,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             LoadedTrust loaded,
             LongScripts scripts,
             StatusReport report,
+            DiscardReport discards,
             Connections connections,
             LiveConfigSync liveConfig,
             Clock clock,
@@ -224,6 +229,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             Migration migration,
             KubernetesClient client,
             NamespaceLimitsCache limits,
+            EventRecorder recorder,
             @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
         this.settings = operator.rediscluster();
         this.pace = new ReconciliationPace(settings.resync(), settings.retry());
@@ -231,6 +237,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.report = report;
         this.certificates = certificates;
         this.shares = new NamespaceShares(threads);
+        this.adoption = new AdoptionStep(memory, recorder, clock);
         PeakMeter peaks = new PeakMeter(memory, clock);
         PodTemplateCheck podTemplates = new PodTemplateCheck(memory, clock, settings.usersResync());
         this.observation = new ObservationStep(
@@ -254,11 +261,12 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.autoscaling = new AutoscalingStep(memory, clock, peaks);
         this.upgrades = new MinorUpgradeStep(clock, operator.lease().namespace());
         this.rollout = new RolloutStep(memory, rejected, clock, settings.progressDeadline());
-        this.plan = new PlanStep(execution, report);
+        this.plan = new PlanStep(execution, discards, report);
         this.sentinels = new SentinelEventSource(connections, new PromotionLabels(observer, execution), deleted -> {
             memory.drop(deleted.getMetadata().getUid());
             observer.disconnect(deleted.getMetadata().getUid());
             report.removeMetrics(deleted);
+            discards.removeMetrics(deleted);
             follow.forget(deleted, client);
         });
         this.results = memory.slot();
@@ -278,6 +286,12 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     private UpdateControl<RedisCluster> steps(RedisCluster cluster, Context<RedisCluster> context) {
         sentinels.stopFollowingIfPaused(cluster);
+        AdoptionStep.Outcome adopted = adoption.apply(cluster, context);
+        adopted.status().ifPresent(status -> report.correct(cluster, status, context));
+        if (adopted.retryAfter().isPresent()) {
+            return UpdateControl.<RedisCluster>noUpdate()
+                    .rescheduleAfter(adopted.retryAfter().get());
+        }
         Optional<RecordStore> source = FollowStep.records(cluster, context);
         source.flatMap(records -> FollowStep.recall(cluster, records))
                 .ifPresent(status -> report.correct(cluster, status, context));
