@@ -3,16 +3,15 @@ package io.redtier.spring.cache;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.method.TagTemplates;
-import java.util.ArrayList;
-import java.util.Collections;
+import io.redtier.spring.deferred.DeferredCalls;
+import io.redtier.spring.deferred.Execution;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /**
  * Carries out {@link InvalidateTags}. Thread-safe.
@@ -24,20 +23,27 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
     public Object invoke(MethodInvocation call) throws Throwable {
         TagTemplates templates =
                 methods.invalidated(call.getMethod(), call.getThis().getClass());
-        Object result = call.proceed();
         if (templates == null) {
-            return result;
+            return call.proceed();
         }
-        Function<Object, CompletionStage<Boolean>> later =
-                value -> redtier.get().invalidateTagsAsync(templates.evaluateValid(call.getArguments(), value));
+        Supplier<Execution> executions = () -> new Invalidation(redtier, templates, call.getArguments());
+        if (DeferredCalls.isSuspending(call.getMethod())) {
+            return DeferredCalls.aroundCall(call, executions);
+        }
+        Object result = call.proceed();
         if (result instanceof CompletionStage<?> stage) {
             // A copy, because a caller's timeout or cancellation would otherwise skip the invalidation.
-            return stage.thenCompose(value -> later.apply(value).thenApply(done -> value))
+            return stage.thenCompose(value -> {
+                        Execution execution = executions.get();
+                        execution.emitted(value);
+                        return execution.end().thenApply(done -> value);
+                    })
                     .toCompletableFuture()
                     .copy();
         }
-        if (result != null && result.getClass().getName().startsWith("reactor.core.")) {
-            return ReactorResults.followedBy(result, templates.usesResult(), later);
+        Object deferred = DeferredCalls.aroundResult(call.getMethod(), result, executions);
+        if (deferred != null) {
+            return deferred;
         }
         List<String> tags = templates.evaluateValid(call.getArguments(), result);
         // Before the commit of a caller's transaction, another reader could cache the old state again.
@@ -47,27 +53,31 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
         return result;
     }
 
-    /** Loaded only if the application has Reactor. */
-    private static final class ReactorResults {
-        static Object followedBy(
-                Object result, boolean usesResult, Function<Object, CompletionStage<Boolean>> invalidate) {
-            if (result instanceof Mono<?> mono) {
-                return mono.singleOptional().flatMap(value -> Mono.fromCompletionStage(invalidate.apply(value))
-                        .then(Mono.justOrEmpty(value)));
-            }
-            return result instanceof Flux<?> flux ? Flux.defer(() -> followedBy(flux, usesResult, invalidate)) : result;
+    /** Invalidates the tags of an asynchronous call when its work has ended. */
+    private static final class Invalidation implements Execution {
+        private final Supplier<Redtier> redtier;
+        private final TagTemplates templates;
+        private final Object[] arguments;
+        private final boolean usesResults;
+        private final Queue<Object> results = new ConcurrentLinkedQueue<>();
+
+        Invalidation(Supplier<Redtier> redtier, TagTemplates templates, Object[] arguments) {
+            this.redtier = redtier;
+            this.templates = templates;
+            this.arguments = arguments;
+            this.usesResults = templates.usesResult();
         }
 
-        private static <T> Flux<T> followedBy(
-                Flux<T> flux, boolean usesResult, Function<Object, CompletionStage<Boolean>> invalidate) {
-            List<T> emitted = Collections.synchronizedList(new ArrayList<>());
-            Supplier<CompletionStage<Boolean>> end = () -> invalidate.apply(List.copyOf(emitted));
-            return (usesResult ? flux.doOnNext(emitted::add) : flux)
-                    // A subscriber that takes only the first elements cancels after changes have been made.
-                    .doOnCancel(() -> {
-                        CompletionStage<Boolean> unused = end.get();
-                    })
-                    .concatWith(Mono.fromCompletionStage(end).then(Mono.empty()));
+        @Override
+        public void emitted(Object value) {
+            if (usesResults && value != null) {
+                results.add(value);
+            }
+        }
+
+        @Override
+        public CompletionStage<?> end() {
+            return redtier.get().invalidateTagsAsync(templates.evaluateValid(arguments, results));
         }
     }
 }

@@ -33,7 +33,7 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
     }
 
     /** By name: most applications do without Reactor. */
-    static boolean isReactive(Method method) {
+    private static boolean isReactive(Method method) {
         return method.getReturnType().getPackageName().equals("reactor.core.publisher");
     }
 

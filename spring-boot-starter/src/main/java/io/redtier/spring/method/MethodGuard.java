@@ -2,6 +2,7 @@ package io.redtier.spring.method;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.method.AnnotatedCalls;
+import io.redtier.spring.deferred.DeferredCalls;
 import io.redtier.spring.method.GuardedMethods.Guard;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.function.Supplier;
@@ -28,8 +29,8 @@ final class MethodGuard implements MethodInterceptor {
         if (guard == null) {
             return call.proceed();
         }
-        if (GuardedMethods.isReactive(call.getMethod())) {
-            return ReactiveGuard.guarded(calls.get(), guard, call);
+        if (DeferredCalls.supports(call.getMethod())) {
+            return DeferredCalls.aroundCall(call, () -> new GuardedExecution(calls.get(), guard, call));
         }
         if (guard.limit() != null) {
             calls.get().count(guard.limit(), key(guard.limitKey(), call));

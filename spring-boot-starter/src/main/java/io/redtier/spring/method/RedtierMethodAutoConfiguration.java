@@ -31,4 +31,10 @@ public class RedtierMethodAutoConfiguration {
         advisor.setOrder(ORDER);
         return advisor;
     }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static IneffectiveAnnotations redtierIneffectiveAnnotations(BeanFactory beans) {
+        return new IneffectiveAnnotations(beans);
+    }
 }

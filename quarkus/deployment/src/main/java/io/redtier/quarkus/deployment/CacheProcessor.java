@@ -20,6 +20,7 @@ import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
 import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,6 +113,10 @@ class CacheProcessor {
             if (Multi.class.isAssignableFrom(method.getReturnType())) {
                 throw new IllegalArgumentException("@InvalidateTags on " + method
                         + " does not support Multi; return a Uni, or call Redtier.invalidateTagsAsync");
+            }
+            if (!Uni.class.isAssignableFrom(method.getReturnType())) {
+                IneffectiveAnnotations.reportIfDeferred(
+                        InvalidateTags.class, method, "return a Uni, or call Redtier.invalidateTagsAsync");
             }
         }
     }

@@ -58,7 +58,11 @@ class MethodsProcessor {
             Locked lock = ApplicationMethods.annotation(Locked.class, method);
             if (lock != null) {
                 collect(found, () -> CallKey.parse(lock.key(), method));
-                collect(found, () -> AnnotatedCalls.check(lock, method));
+                collect(found, () -> {
+                    AnnotatedCalls.check(lock, method);
+                    IneffectiveAnnotations.reportIfDeferred(
+                            Locked.class, method, "return a CompletionStage, or use Redtier.asyncLock in the method");
+                });
             }
         });
         if (!found.isEmpty()) {

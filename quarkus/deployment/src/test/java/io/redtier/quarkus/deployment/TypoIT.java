@@ -11,6 +11,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,10 @@ class TypoIT {
     static final QuarkusUnitTest APP = new QuarkusUnitTest()
             .withApplicationRoot(app -> app.addClass(Wrong.class))
             .overrideConfigKey("quarkus.cache.type", "redtier")
+            .setLogRecordPredicate(record -> record.getLoggerName().endsWith(".IneffectiveAnnotations"))
+            .assertLogRecords(records -> assertThat(records)
+                    .extracting(record -> record.getParameters()[0])
+                    .containsExactlyInAnyOrder("Locked", "InvalidateTags"))
             .assertException(TypoIT::tellsAll);
 
     /** Each method has one mistake. */
@@ -37,6 +42,12 @@ class TypoIT {
         @Locked("orders")
         Uni<String> later() {
             return Uni.createFrom().item("");
+        }
+
+        @Locked("orders")
+        @InvalidateTags("orders")
+        Flow.Publisher<String> onlyLogged() {
+            return subscriber -> {};
         }
     }
 

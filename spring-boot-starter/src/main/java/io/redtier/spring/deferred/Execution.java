@@ -1,0 +1,30 @@
+package io.redtier.spring.deferred;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The callbacks for one subscription, collection or call of a suspend function. They must not block. */
+public interface Execution {
+    /** Returns a stage for which the work waits. If the stage fails, the work does not run. */
+    default CompletionStage<?> begin() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Receives each result of the work. */
+    default void emitted(Object value) {}
+
+    /** Is called once after completion, failure or cancellation, even if {@link #begin} has not completed. */
+    CompletionStage<?> end();
+
+    /** As {@link #end}, and adds its own failure to that of the work instead of replacing it. */
+    default CompletionStage<?> endAfter(Throwable failure) {
+        return CompletableFuture.completedFuture(null)
+                .thenCompose(started -> end())
+                .handle((done, later) -> {
+                    if (later != null) {
+                        failure.addSuppressed(later);
+                    }
+                    return null;
+                });
+    }
+}

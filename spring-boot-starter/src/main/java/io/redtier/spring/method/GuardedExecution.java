@@ -1,0 +1,49 @@
+package io.redtier.spring.method;
+
+import io.redtier.runtime.LockHandle;
+import io.redtier.runtime.method.AnnotatedCalls;
+import io.redtier.spring.deferred.Execution;
+import io.redtier.spring.method.GuardedMethods.Guard;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.aopalliance.intercept.MethodInvocation;
+
+/** Counts and locks one execution of a reactive method or suspend function, without blocking a thread. Thread-safe. */
+final class GuardedExecution implements Execution {
+    private final AnnotatedCalls calls;
+    private final Guard guard;
+    private final MethodInvocation call;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    GuardedExecution(AnnotatedCalls calls, Guard guard, MethodInvocation call) {
+        this.calls = calls;
+        this.guard = guard;
+        this.call = call;
+    }
+
+    @Override
+    public CompletionStage<?> begin() {
+        Object lockKey = MethodGuard.key(guard.lockKey(), call);
+        CompletionStage<Void> counted = guard.limit() == null
+                ? CompletableFuture.completedFuture(null)
+                : calls.countLater(guard.limit(), MethodGuard.key(guard.limitKey(), call));
+        return guard.lock() == null ? counted : counted.thenCompose(allowed -> acquire(lockKey));
+    }
+
+    private CompletionStage<LockHandle> acquire(Object key) {
+        CompletableFuture<LockHandle> acquired =
+                calls.acquire(guard.lock(), key).toCompletableFuture();
+        // Stops waiting, or releases the lock: a cancellation may come at any moment.
+        CompletionStage<Void> unused = ended.thenCompose(done -> {
+            acquired.cancel(false);
+            return acquired.thenAccept(LockHandle::close);
+        });
+        return acquired;
+    }
+
+    @Override
+    public CompletionStage<?> end() {
+        ended.complete(null);
+        return ended;
+    }
+}
