@@ -30,27 +30,53 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
         if (DeferredCalls.isSuspending(call.getMethod())) {
             return DeferredCalls.aroundCall(call, executions);
         }
-        Object result = call.proceed();
+        Object result;
+        try {
+            result = call.proceed();
+        } catch (Throwable failure) {
+            invalidateAfter(failure, templates, call.getArguments());
+            throw failure;
+        }
         if (result instanceof CompletionStage<?> stage) {
-            // A copy, because a caller's timeout or cancellation would otherwise skip the invalidation.
-            return stage.thenCompose(value -> {
-                        Execution execution = executions.get();
-                        execution.emitted(value);
-                        return execution.end().thenApply(done -> value);
-                    })
-                    .toCompletableFuture()
-                    .copy();
+            return followedBy(stage, executions.get());
         }
         Object deferred = DeferredCalls.aroundResult(call.getMethod(), result, executions);
         if (deferred != null) {
             return deferred;
         }
-        List<String> tags = templates.evaluateValid(call.getArguments(), result);
+        invalidate(templates.evaluateValid(call.getArguments(), result));
+        return result;
+    }
+
+    private void invalidate(List<String> tags) {
         // Before the commit of a caller's transaction, another reader could cache the old state again.
         // A rollback invalidates too, because the method may have committed a transaction of its own.
         Runnable invalidate = () -> redtier.get().invalidateTags(tags);
         Transactions.afterCommit(invalidate, invalidate);
-        return result;
+    }
+
+    /** An exception does not imply a rollback: Spring commits after a checked exception, and with noRollbackFor. */
+    private void invalidateAfter(Throwable failure, TagTemplates templates, Object[] arguments) {
+        if (!CallingThread.mayBlock()) {
+            CompletionStage<?> unused = new Invalidation(redtier, templates, arguments).endAfter(failure);
+            return;
+        }
+        try {
+            invalidate(templates.evaluateValid(arguments, null));
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    private static <T> CompletionStage<T> followedBy(CompletionStage<T> stage, Execution invalidation) {
+        return stage.handle((value, failure) -> {
+                    invalidation.emitted(value);
+                    return failure == null ? invalidation.end() : invalidation.endAfter(failure);
+                })
+                .thenCompose(invalidated -> invalidated.thenCompose(done -> stage))
+                .toCompletableFuture()
+                // A copy, because a caller's timeout or cancellation would otherwise skip the invalidation.
+                .copy();
     }
 
     /** Invalidates the tags of an asynchronous call when its work has ended. */

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
@@ -38,7 +39,20 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
     Function<Object, Collection<String>> stored(CacheOperationInvocationContext<?> call) {
         TagTemplates templates =
                 tags(call.getMethod(), call.getTarget().getClass()).stored();
-        return templates == null ? null : result -> templates.evaluate(arguments(call), result);
+        if (templates == null) {
+            return null;
+        }
+        if (call.getOperation() instanceof CacheableOperation
+                && Transactions.readsOlderSnapshot(
+                        call.getMethod(), call.getTarget().getClass())) {
+            // The cache reports the exception as the reason why it does not store the result.
+            return result -> {
+                throw new IllegalArgumentException(ClassUtils.getQualifiedMethodName(call.getMethod())
+                        + " ran in a caller's REPEATABLE READ or SERIALIZABLE transaction, whose snapshot may be older"
+                        + " than an invalidation of its tags; call the method outside of that transaction");
+            };
+        }
+        return result -> templates.evaluate(arguments(call), result);
     }
 
     /** Spring has flattened variable arguments. */

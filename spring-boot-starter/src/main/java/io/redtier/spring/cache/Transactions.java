@@ -1,10 +1,12 @@
 package io.redtier.spring.cache;
 
+import java.lang.reflect.Method;
+import java.sql.Connection;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Defers writes to a cache until the current transaction has committed. Stateless. */
+/** Adapts writes to a cache to the current transaction. Stateless. */
 final class Transactions {
     private static final boolean AVAILABLE = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronizationManager",
@@ -17,6 +19,22 @@ final class Transactions {
         if (!AVAILABLE || !Deferred.register(write, otherwise)) {
             write.run();
         }
+    }
+
+    /**
+     * Returns whether a method is called in a transaction whose snapshot may be older than the call. Spring knows the isolation
+     * level only if the transaction declares it.
+     */
+    static boolean readsOlderSnapshot(Method method, Class<?> target) {
+        if (!AVAILABLE) {
+            return false;
+        }
+        Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+        return isolation != null
+                && isolation >= Connection.TRANSACTION_REPEATABLE_READ
+                // The method's own transaction has not read anything yet.
+                && !ClassUtils.getQualifiedMethodName(method, target)
+                        .equals(TransactionSynchronizationManager.getCurrentTransactionName());
     }
 
     /** Loaded only if the application has spring-tx. */

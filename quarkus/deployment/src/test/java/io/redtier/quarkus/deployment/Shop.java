@@ -89,6 +89,11 @@ public class Shop {
         return renamed;
     }
 
+    @InvalidateTags("product:{#id}")
+    public Object renameWith(String id, Callable<?> work) throws Exception {
+        return work.call();
+    }
+
     @CacheResult(cacheName = "odd")
     public Odd odd() {
         return new Odd();

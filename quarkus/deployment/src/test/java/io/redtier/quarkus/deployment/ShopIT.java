@@ -22,6 +22,7 @@ import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import io.restassured.RestAssured;
+import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,26 @@ class ShopIT {
             change.run();
             assertThat(shop.search("t")).isNotEqualTo(found);
             assertThat(shop.searchLater(tenant).await().indefinitely()).isNotEqualTo(later);
+        }
+    }
+
+    @Test
+    void aFailedMethodInvalidatesItsTags() {
+        Exception failure = new Exception("the change was committed");
+        CompletableFuture<?> failed = CompletableFuture.failedFuture(failure);
+        List<Callable<?>> calls = List.of(
+                () -> shop.renameWith("failed", () -> {
+                    throw failure;
+                }),
+                () -> ((CompletableFuture<?>) shop.renameWith("failed", () -> failed))
+                        .join(),
+                () -> ((Uni<?>) shop.renameWith("failed", () -> Uni.createFrom().failure(failure)))
+                        .await()
+                        .indefinitely());
+        for (Callable<?> call : calls) {
+            List<Shop.Product> found = shop.search("failed");
+            assertThatThrownBy(call::call).hasMessageContaining("the change was committed");
+            assertThat(shop.search("failed")).isNotEqualTo(found);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.quarkus.cache;
 
+import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.Redtier;
@@ -13,6 +14,7 @@ import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -39,20 +41,45 @@ public class InvalidateTagsInterceptor {
                         method.getAnnotation(InvalidateTags.class).value(), method));
         Object[] arguments = call.getParameters();
         Function<Object, List<String>> tags = value -> template.evaluateValid(arguments, value);
-        Object result = call.proceed();
+        Object result;
+        try {
+            result = call.proceed();
+        } catch (Exception | Error failure) {
+            // An exception does not imply a rollback: a transaction commits after a checked exception.
+            CompletionStage<?> invalidated = invalidateAfter(failure, tags);
+            if (BlockingOperationControl.isBlockingAllowed()) {
+                invalidated.toCompletableFuture().join();
+            }
+            throw failure;
+        }
         if (result instanceof Uni<?> uni) {
-            return uni.call(value -> Workers.returning(
-                    Uni.createFrom().completionStage(() -> redtier.invalidateTagsAsync(tags.apply(value)))));
+            return uni.onFailure()
+                    .call(failure ->
+                            Workers.returning(Uni.createFrom().completionStage(invalidateAfter(failure, tags))))
+                    .call(value -> Workers.returning(
+                            Uni.createFrom().completionStage(() -> redtier.invalidateTagsAsync(tags.apply(value)))));
         }
         if (result instanceof CompletionStage<?> stage) {
             // A copy, because a caller's timeout or cancellation would otherwise skip the invalidation.
-            CompletionStage<?> invalidated = stage.thenCompose(value ->
-                            redtier.invalidateTagsAsync(tags.apply(value)).thenApply(done -> value))
+            CompletionStage<?> invalidated = stage.handle((value, failure) -> failure == null
+                            ? redtier.invalidateTagsAsync(tags.apply(value))
+                            : invalidateAfter(failure, tags))
+                    .thenCompose(invalidation -> invalidation.thenCompose(done -> stage))
                     .toCompletableFuture()
                     .copy();
             return invalidated;
         }
         redtier.invalidateTags(tags.apply(result));
         return result;
+    }
+
+    /** Invalidates the tags that need no result. The stage never fails, so that the caller gets the method's failure. */
+    private CompletionStage<Boolean> invalidateAfter(Throwable failure, Function<Object, List<String>> tags) {
+        return CompletableFuture.completedFuture(null)
+                .thenCompose(started -> redtier.invalidateTagsAsync(tags.apply(null)))
+                .exceptionally(later -> {
+                    failure.addSuppressed(later);
+                    return false;
+                });
     }
 }
