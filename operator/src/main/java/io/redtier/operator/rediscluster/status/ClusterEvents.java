@@ -21,6 +21,7 @@ import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
+import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -127,6 +128,12 @@ public class ClusterEvents {
                         SoleCopies.REASON,
                         VolumeExpansion.REFUSED),
                 all);
+        condition(
+                before,
+                now,
+                VolumeReplacement.CONDITION,
+                List.of(VolumeReplacement.LAST_COPY, VolumeReplacement.REPLACING),
+                all);
         condition(before, now, DoubtfulValues.TYPE, List.of(DoubtfulValues.REASON), all);
         condition(
                 before,
@@ -148,7 +155,7 @@ public class ClusterEvents {
         condition(before, now, Budgets.EXCEEDED, List.of(Budgets.REASON), all);
         condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
         condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
-        condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE), all);
+        condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE, NodeSpread.MAJORITY), all);
         condition(before, now, BindingRights.TYPE, List.of(BindingRights.UNRESTRICTED), all);
         condition(before, now, MaintenanceStep.CONDITION, List.of(MaintenanceStep.INVALID), all);
         condition(before, now, AutoscalingStep.CONDITION, List.of(AutoscalingStep.CONFLICT), all);
