@@ -7,6 +7,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -30,5 +31,10 @@ public class RedtierAutoConfiguration {
         builder.objectCaches(caches.settings()).declaredPolicies(PolicyProperties.of(environment));
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return builder.build();
+    }
+
+    @Bean
+    WorkerLifecycle redtierWorkerLifecycle(ApplicationContext context) {
+        return new WorkerLifecycle(context);
     }
 }

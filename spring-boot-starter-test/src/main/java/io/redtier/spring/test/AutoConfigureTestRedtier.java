@@ -22,6 +22,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface AutoConfigureTestRedtier {
-    /** Where the class path has the policy document. */
+    /** The policy document on the class path. If the default one is missing, the policies in the properties apply. */
     String policies() default "redtier/policies.json";
 }

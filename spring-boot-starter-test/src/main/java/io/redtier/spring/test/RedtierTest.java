@@ -36,7 +36,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @EnableCaching
 @AutoConfigureTestRedtier
 public @interface RedtierTest {
-    /** Where the class path has the policy document. */
+    /** The policy document on the class path. If the default one is missing, the policies in the properties apply. */
     @AliasFor(annotation = AutoConfigureTestRedtier.class)
     String policies() default "redtier/policies.json";
 }

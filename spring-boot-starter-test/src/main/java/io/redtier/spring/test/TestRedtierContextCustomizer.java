@@ -1,6 +1,8 @@
 package io.redtier.spring.test;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.declared.DeclaredPolicies;
+import io.redtier.spring.PolicyProperties;
 import io.redtier.testkit.InMemoryRedtier;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
@@ -23,11 +26,12 @@ import org.springframework.test.context.MergedContextConfiguration;
  * @param only     whether nothing of the application is started but what the test imports
  */
 record TestRedtierContextCustomizer(String policies, boolean only) implements ContextCustomizer {
+    private static final String DEFAULT_POLICIES = "redtier/policies.json";
 
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
-        RootBeanDefinition kit = new RootBeanDefinition(InMemoryRedtier.class, () -> start(policies));
+        RootBeanDefinition kit = new RootBeanDefinition(InMemoryRedtier.class, () -> start(context.getEnvironment()));
         kit.setDestroyMethodName("close");
         beans.registerBeanDefinition("inMemoryRedtier", kit);
         RootBeanDefinition redtier = new RootBeanDefinition(
@@ -42,15 +46,22 @@ record TestRedtierContextCustomizer(String policies, boolean only) implements Co
         }
     }
 
-    private static InMemoryRedtier start(String policies) {
+    /** As in production, a policy document replaces the policies in the properties. */
+    private InMemoryRedtier start(ConfigurableEnvironment environment) {
         try {
             ClassPathResource file = new ClassPathResource(policies);
-            if (!file.exists()) {
-                throw new FileNotFoundException(
-                        policies + " is not on the class path; put the test's policy document there,"
-                                + " for example policies.json from the workload's ConfigMap");
+            if (file.exists()) {
+                return InMemoryRedtier.start(file.getContentAsString(StandardCharsets.UTF_8));
             }
-            return InMemoryRedtier.start(file.getContentAsString(StandardCharsets.UTF_8));
+            String missing = policies + " is not on the class path; put the test's policy document there,"
+                    + " for example policies.json from the workload's ConfigMap";
+            if (!policies.equals(DEFAULT_POLICIES)) {
+                throw new FileNotFoundException(missing);
+            }
+            return InMemoryRedtier.start(DeclaredPolicies.of(PolicyProperties.withoutConnection(environment))
+                    .orElseThrow(() -> new FileNotFoundException(
+                            missing + ", or declare policies in properties such as redtier.caches.<name>.ttl"))
+                    .document());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,8 +4,10 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -47,9 +49,11 @@ public final class RedtierCacheManager implements CacheManager {
         return library.computeIfAbsent(name, key -> redtier.cache(name, Object.class));
     }
 
-    /** Those that were asked for: others may be added to the policies at any time. */
+    /** Returns the caches of the current policies, and all others that this process has asked for. */
     @Override
     public Collection<String> getCacheNames() {
-        return Set.copyOf(caches.keySet());
+        Set<String> names = new TreeSet<>(caches.keySet());
+        redtier.document().ifPresent(document -> names.addAll(document.caches().keySet()));
+        return Collections.unmodifiableSet(names);
     }
 }

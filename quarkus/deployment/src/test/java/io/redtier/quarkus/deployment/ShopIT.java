@@ -103,8 +103,7 @@ class ShopIT {
                 () -> shop.renameWith("failed", () -> {
                     throw failure;
                 }),
-                () -> ((CompletableFuture<?>) shop.renameWith("failed", () -> failed))
-                        .join(),
+                () -> ((CompletableFuture<?>) shop.renameWith("failed", () -> failed)).join(),
                 () -> ((Uni<?>) shop.renameWith("failed", () -> Uni.createFrom().failure(failure)))
                         .await()
                         .indefinitely());

@@ -1,0 +1,65 @@
+package io.redtier.spring;
+
+import io.redtier.runtime.Redtier;
+import io.redtier.runtime.client.WorkerRegistry;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+
+/**
+ * Keeps an application with queue workers alive, and closes workers and flushers before Spring destroys the beans that they
+ * use. Thread-safe.
+ */
+final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+    /** Stops after the web server has finished its requests, and before executors and connection factories. */
+    private static final int PHASE = DEFAULT_PHASE - 4096;
+
+    private final ApplicationContext context;
+    private volatile List<WorkerRegistry> registries = List.of();
+    private volatile boolean closing;
+
+    WorkerLifecycle(ApplicationContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void start() {
+        registries = context.getBeansOfType(Redtier.class, false, false).values().stream()
+                .map(Redtier::workerRegistry)
+                // A mock has none.
+                .filter(Objects::nonNull)
+                .toList();
+        if (context.getEnvironment().getProperty("spring.main.keep-alive", Boolean.class, true)) {
+            registries.forEach(WorkerRegistry::keepJvmAlive);
+        }
+    }
+
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        if (context.equals(event.getApplicationContext())) {
+            closing = true;
+        }
+    }
+
+    /** Ignores a context that is only stopped or paused, because closed workers cannot be started again. */
+    @Override
+    public void stop() {
+        if (closing) {
+            registries.forEach(WorkerRegistry::close);
+            registries = List.of();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !registries.isEmpty();
+    }
+
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+}
