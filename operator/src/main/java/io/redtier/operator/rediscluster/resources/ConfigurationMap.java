@@ -13,7 +13,10 @@ import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Following;
+import io.redtier.operator.rediscluster.model.IsolationFencing;
+import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.model.Restoration;
+import io.redtier.operator.rediscluster.model.UpgradeRecord;
 import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -36,6 +39,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
     /** The scripts, by the names under which pods find them. */
     public static final List<String> SCRIPTS = List.of(
             "common.sh",
+            "identity.sh",
             "volume.sh",
             "damaged-files.sh",
             "aof-holes.sh",
@@ -48,6 +52,8 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "restore-down-after.sh",
             "hand-over.sh",
             "hand-over-sentinel.sh",
+            "start-fence.sh",
+            "fence.sh",
             "connection.sh",
             "probe.sh");
 
@@ -87,8 +93,10 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                 .editMetadata()
                 .addToAnnotations(config.notes())
                 .addToAnnotations(AppliedTopology.note(cluster))
+                .addToAnnotations(UpgradeRecord.annotations(cluster))
                 .endMetadata()
                 .addToData(NodeConfig.FILE, RedisConf.render(cluster, config.live()))
+                .addToData(PodIdentity.FILE, PodIdentity.file(cluster))
                 .addToData("sentinel.conf", SENTINEL_CONF + (tls ? TlsDirectives.ofSentinels() : ""))
                 .addToData("start.env", startEnvironment(cluster, dataPods));
         if (tls || config.notes().containsKey(TlsMove.SINCE)) {
@@ -106,6 +114,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                         ? "STORE=" + ClusterNames.host(cluster, ClusterNames.restore(cluster)) + "\n"
                         : "")
                 + (Following.isFollowing(cluster) ? "FOLLOWING=yes\n" : "")
+                + (IsolationFencing.isOn(cluster) ? "FENCE_ISOLATED_PRIMARY=yes\n" : "")
                 + repair(cluster)
                 + peers(cluster, dataPods);
     }

@@ -23,6 +23,7 @@ import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.IsolationFencing;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.resources.NetworkIsolation;
@@ -84,6 +85,7 @@ public record StatusContext(
         }
         conditions.add(PasswordConsent.condition(cluster, byName));
         MeshMembership.condition(cluster).ifPresent(conditions::add);
+        IsolationFencing.condition(cluster).ifPresent(conditions::add);
         conditions.add(NetworkIsolation.condition(cluster, IsolatesNetwork.isThere(cluster, context)));
         return new StatusContext(
                 conditions,
