@@ -4,6 +4,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.sentinel.Choice.Adopted;
 import io.redtier.operator.rediscluster.sentinel.Choice.Elected;
@@ -186,14 +187,16 @@ final class PrimaryChoice {
      * another address. Then it may be anybody whom they do not call a replica.
      */
     private List<NodeView> lastLeaders(List<NodeView> newest) {
+        String last = view.recorded().map(PrimaryEpoch::pod).orElse(view.lastPrimary());
         Optional<Watch> succeeded = view.watches()
                 .max(Comparator.comparingLong(Watch::configEpoch))
+                .filter(watch -> !new Epochs(view).areSentinelsBehind())
                 .filter(watch -> !view.lastPrimaryIp().isEmpty() && !watch.ip().equals(view.lastPrimaryIp()));
         return newest.stream()
                 .filter(node -> !node.isBlank())
                 .filter(node -> succeeded
                         .map(watch -> !watch.replicas().contains(node.ip()))
-                        .orElseGet(() -> node.pod().equals(view.lastPrimary())))
+                        .orElseGet(() -> node.pod().equals(last)))
                 .toList();
     }
 
@@ -208,6 +211,9 @@ final class PrimaryChoice {
         }
         List<NodeView> concerned = new ArrayList<>(candidates);
         concerned.addAll(unseen);
+        view.up().stream()
+                .filter(node -> node.isPrimary() && !node.isBlank() && !concerned.contains(node))
+                .forEach(concerned::add);
         // Who loads or ends will show what it holds, or be gone, in a moment.
         boolean isFinal = unseen.stream().noneMatch(node -> node.isUp() || node.state() == NodeView.State.LOADING);
         List<ApprovalRequest> approvals = new ArrayList<>();
