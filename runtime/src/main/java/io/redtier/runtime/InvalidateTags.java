@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Invalidates tags in all caches of the workload after a method has succeeded and its transaction has committed. For an
- * asynchronous or reactive method, that happens before its result completes. Needs Redtier's integration with Spring Boot or
- * Quarkus.
+ * Invalidates tags in all caches of the workload after a method and its transaction have ended. For an asynchronous or
+ * reactive method, that happens before its result completes. A method that throws may still have committed, so its tags are
+ * invalidated too, except those that need {@code #result}. Needs Redtier's integration with Spring Boot or Quarkus.
  *
  * <pre>{@code
  * @InvalidateTags("product:{#product.id}")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.client.HandleFactory;
+import io.redtier.runtime.client.WorkerRegistry;
 import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
@@ -130,6 +131,11 @@ public final class Redtier implements AutoCloseable {
     /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */
     public ObjectCaches objectCaches() {
         return objectCaches;
+    }
+
+    /** Returns the running workers and flushers, for the lifecycle of a framework. Not for applications. */
+    public WorkerRegistry workerRegistry() {
+        return handles.workers();
     }
 
     /**

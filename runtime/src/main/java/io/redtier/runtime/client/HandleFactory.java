@@ -48,7 +48,6 @@ import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,8 +56,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects the parts of one {@link Redtier}, and creates its caches, locks and queues. Thread-safe; to be closed. */
 public final class HandleFactory implements AutoCloseable {
@@ -129,6 +126,10 @@ public final class HandleFactory implements AutoCloseable {
         return policies;
     }
 
+    public WorkerRegistry workers() {
+        return backgroundTasks.workers;
+    }
+
     public RateLimiter limiter() {
         return limiter;
     }
@@ -155,7 +156,11 @@ public final class HandleFactory implements AutoCloseable {
 
     public <T> WriteBehind<T> writeBehind(String name, JavaType type) {
         return new PolicyWriteBehind<>(
-                values(name, type), changes(name, type), backgroundTasks.holds, meters, backgroundTasks.running);
+                values(name, type),
+                changes(name, type),
+                backgroundTasks.holds,
+                meters,
+                workers().members());
     }
 
     private <T> PolicyCache<T> values(String name, JavaType type) {
@@ -229,7 +234,7 @@ public final class HandleFactory implements AutoCloseable {
                 policies,
                 backgroundTasks.notifier,
                 new QueueMeters(meters, name),
-                backgroundTasks.running);
+                workers().members());
     }
 
     /** @param policy its name, or {@code <namespace>/<name>}; null: the only one */
@@ -245,7 +250,6 @@ public final class HandleFactory implements AutoCloseable {
 
     /** Runs the background tasks of one {@link Redtier} until it is closed. Thread-safe. */
     private static final class BackgroundTasks implements AutoCloseable {
-        private static final Logger LOG = LoggerFactory.getLogger(BackgroundTasks.class);
         /** One for each Redis that hangs, and one more. */
         private static final int RENEWAL_THREADS = 4;
 
@@ -262,6 +266,8 @@ public final class HandleFactory implements AutoCloseable {
         /** Workers and subscriptions to close with it. */
         final Set<AutoCloseable> running = ConcurrentHashMap.newKeySet();
 
+        final WorkerRegistry workers = new WorkerRegistry();
+
         /** Has no threads until it is used. */
         final AsyncOperations operations = new AsyncOperations();
 
@@ -269,38 +275,16 @@ public final class HandleFactory implements AutoCloseable {
             renewals = time.scheduler("redtier-lock-renewal", RENEWAL_THREADS);
             locks = new LockServices(time, renewals);
             running.add(operations);
+            running.add(workers);
         }
 
         @Override
         public void close() {
-            endAll();
+            WorkerRegistry.closeAll(running);
             files.shutdownNow();
             holds.shutdownNow();
             renewals.shutdownNow();
             notifier.close();
-        }
-
-        /** In parallel: each may wait for its work to finish. */
-        private void endAll() {
-            List<Thread> ends = running.stream()
-                    .map(work -> new Thread(() -> end(work), "redtier-close"))
-                    .toList();
-            ends.forEach(Thread::start);
-            try {
-                for (Thread one : ends) {
-                    one.join();
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }
-
-        private static void end(AutoCloseable work) {
-            try {
-                work.close();
-            } catch (Exception e) {
-                LOG.warn("a component of Redtier did not close cleanly: {}", e.getMessage());
-            }
         }
     }
 }

@@ -27,7 +27,8 @@ record ValuePath(List<String> names) {
     /** Declared types that say nothing about the value. */
     private static final Set<Class<?>> UNSPECIFIC = Set.of(Object.class, Serializable.class, Comparable.class);
 
-    private static final Set<String> REACTIVE = Set.of("reactor.core.publisher", "io.smallrye.mutiny");
+    private static final Set<String> REACTIVE =
+            Set.of("reactor.core.publisher", "io.smallrye.mutiny", "kotlinx.coroutines.flow");
     private static final ClassValue<Map<String, AccessibleObject>> PROPERTIES = new ClassValue<>() {
         @Override
         protected Map<String, AccessibleObject> computeValue(Class<?> type) {
