@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 /**
  * Writes that were lost when a former primary copied its successor. Writes are counted as changes of keys. Immutable.
  *
- * @param replicationId the discarded history
+ * @param replicationId the discarded history; empty if this operator has not observed it
  * @param changes how many writes were lost at least, as far as observations show
  * @param mostChanges how many writes were lost at most; empty if the node has restarted or saved a snapshot
  * @param bytes how much of the replication stream was lost at least
@@ -16,8 +16,10 @@ public record Discard(String pod, String replicationId, long changes, OptionalLo
     public String message() {
         return pod + " was replaced as the primary and has copied its successor. " + amount()
                 + (bytes > 0 ? " Its replication stream was at least " + bytes + " bytes ahead." : "")
-                + " Repeat the lost writes from your application if you need them (replication ID "
-                + replicationId.substring(0, Math.min(8, replicationId.length())) + ")";
+                + " Repeat the lost writes from your application if you need them"
+                + (replicationId.isEmpty()
+                        ? ""
+                        : " (replication ID " + replicationId.substring(0, Math.min(8, replicationId.length())) + ")");
     }
 
     private String amount() {

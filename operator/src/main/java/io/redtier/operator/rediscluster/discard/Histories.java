@@ -3,9 +3,11 @@ package io.redtier.operator.rediscluster.discard;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Follows the history of each primary until the node has copied a successor. Start with {@link #NONE}, and pass each
@@ -13,16 +15,28 @@ import java.util.OptionalLong;
  */
 public final class Histories {
 
-    public static final Histories NONE = new Histories(Map.of(), List.of(), List.of());
+    public static final Histories NONE = ofUnobserved(Set.of());
 
     private final Map<String, History> byPod;
+    private final Set<String> unobserved;
     private final List<NodeView> previous;
     private final List<Discard> discards;
 
-    private Histories(Map<String, History> byPod, List<NodeView> previous, List<Discard> discards) {
+    private Histories(
+            Map<String, History> byPod, Set<String> unobserved, List<NodeView> previous, List<Discard> discards) {
+        this.unobserved = Set.copyOf(unobserved);
         this.previous = List.copyOf(previous);
         this.byPod = byPod;
         this.discards = List.copyOf(discards);
+    }
+
+    /**
+     * Returns the state of an operator that has just started.
+     *
+     * @param primaries the pods that the previous operator last reported as primaries
+     */
+    public static Histories ofUnobserved(Set<String> primaries) {
+        return new Histories(Map.of(), primaries, List.of(), List.of());
     }
 
     /** @param nodes all Redis nodes of the RedisCluster, including those that do not answer */
@@ -40,7 +54,19 @@ public final class Histories {
                 next.put(node.pod(), History.of(node).after(node, nodes));
             }
         }
-        return new Histories(next, nodes, found);
+        Set<String> stillUnobserved = new HashSet<>();
+        for (NodeView node : nodes) {
+            if (!unobserved.contains(node.pod()) || node.isPrimary()) {
+                continue;
+            }
+            if (!node.isUp() || !node.data().linkUp()) {
+                stillUnobserved.add(node.pod());
+            } else if (node.data().previousReplicationId().isEmpty()) {
+                // A partial resynchronization, which loses nothing, would have kept the previous replication ID.
+                found.add(new Discard(node.pod(), "", 0, OptionalLong.empty(), 0));
+            }
+        }
+        return new Histories(next, stillUnobserved, nodes, found);
     }
 
     /**

@@ -2,7 +2,10 @@ package io.redtier.operator.rediscluster.status;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.discard.Discard;
 import io.redtier.operator.rediscluster.discard.Histories;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -11,6 +14,9 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.status.EventRecorder;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reports discarded writes with a Warning Event and metrics. Thread-safe. */
 @ApplicationScoped
@@ -30,11 +36,19 @@ public class DiscardReport {
     public void update(RedisCluster cluster, List<NodeView> nodes) {
         Histories now = histories.compute(
                 cluster.getMetadata().getUid(),
-                (uid, before) -> (before == null ? Histories.NONE : before).after(nodes));
+                (uid, before) ->
+                        (before == null ? Histories.ofUnobserved(reportedPrimaries(cluster)) : before).after(nodes));
         discards(cluster).increment(now.discards().size());
         writes(cluster).increment((double)
                 now.discards().stream().mapToLong(Discard::changes).sum());
         now.discards().forEach(discard -> recorder.warning(cluster, "WritesDiscarded", discard.message()));
+    }
+
+    private static Set<String> reportedPrimaries(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getNodes).orElse(List.of()).stream()
+                .filter(node -> node.getRole() == NodeRole.Primary)
+                .map(NodeStatus::getPod)
+                .collect(Collectors.toSet());
     }
 
     /** Unregisters the meters of a deleted RedisCluster. */

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +136,30 @@ class DiscardedWritesIT {
         await().until(() -> successor.dbSize() == 10);
         successor.replicaofNoOne();
         write(successor, 20);
+
+        overwrite();
+
+        assertThat(discards).isEmpty();
+    }
+
+    @Test
+    void reportsAPrimaryThatWasOverwrittenBeforeThisOperatorCouldObserveIt() {
+        successor.replicaofNoOne();
+        write(old, 40);
+        histories = Histories.ofUnobserved(Set.of("shop-0"));
+        observe(false);
+
+        overwrite();
+
+        assertThat(discards).singleElement().satisfies(discard -> assertThat(discard.message())
+                .contains("shop-0", "Their number is unknown"));
+    }
+
+    @Test
+    void ignoresASwitchoverWhileNoOperatorRan() {
+        successor.replicaofNoOne();
+        write(successor, 20);
+        histories = Histories.ofUnobserved(Set.of("shop-0"));
 
         overwrite();
 
