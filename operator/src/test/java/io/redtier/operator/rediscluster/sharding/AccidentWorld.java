@@ -120,6 +120,7 @@ final class AccidentWorld {
     }
 
     void passTime() {
+        ledger.notePrimaries(model);
         act("time passes", model::settle);
         view.timePassed(model);
         detectDiscards(view.of(model));

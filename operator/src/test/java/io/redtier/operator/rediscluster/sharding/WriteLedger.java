@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sharding;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,6 +24,8 @@ final class WriteLedger {
         final int parent;
         final String pod;
         final String replicationId;
+        /** The primaries that have held it. An Event names the last of them. */
+        final Set<String> primaries = new HashSet<>();
         /** Whether all replicas confirmed it, and no approval has announced its loss. */
         boolean promised;
         /** Whether an approval or an Event has told the user of its loss. */
@@ -60,6 +63,7 @@ final class WriteLedger {
     /** Writes to a key on a primary. */
     void write(ModelCluster model, ModelServer primary, int sample, String replicationId) {
         Write write = new Write(all.size(), sample, primary.data[sample], "shop-" + primary.ordinal, replicationId);
+        write.primaries.add(write.pod);
         all.add(write);
         surviving.add(write);
         model.put(primary, sample, write.version);
@@ -124,10 +128,21 @@ final class WriteLedger {
         }
     }
 
+    void notePrimaries(ModelCluster model) {
+        for (ModelServer server : model.servers) {
+            if (server.isPrimary()) {
+                String pod = "shop-" + server.ordinal;
+                surviving.stream()
+                        .filter(write -> !write.promised && holds(server, write))
+                        .forEach(write -> write.primaries.add(pod));
+            }
+        }
+    }
+
     /** An Event says that the history of {@code pod} was discarded. */
     void reportDiscard(ModelCluster model, String pod) {
         all.stream()
-                .filter(write -> write.pod.equals(pod) && !isServed(model, write))
+                .filter(write -> write.primaries.contains(pod) && !isServed(model, write))
                 .forEach(write -> write.reported = true);
     }
 
