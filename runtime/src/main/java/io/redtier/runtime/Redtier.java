@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.client.HandleFactory;
+import io.redtier.runtime.client.WorkerRegistry;
 import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
@@ -48,6 +50,7 @@ public final class Redtier implements AutoCloseable {
                 settings.connections(),
                 settings.instanceName,
                 json,
+                PayloadFormat.of(json, settings.allowLossyPayloads),
                 settings.meters,
                 settings.time,
                 settings.limitsInMemory);
@@ -128,6 +131,11 @@ public final class Redtier implements AutoCloseable {
     /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */
     public ObjectCaches objectCaches() {
         return objectCaches;
+    }
+
+    /** Returns the running workers and flushers, for the lifecycle of a framework. Not for applications. */
+    public WorkerRegistry workerRegistry() {
+        return handles.workers();
     }
 
     /**
@@ -367,6 +375,16 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder limitsInMemory(boolean enabled) {
             settings.limitsInMemory = enabled;
+            return this;
+        }
+
+        /**
+         * Sets whether queues and write-behind caches accept a value that loses data as JSON, as versions before 0.4.0
+         * did. The default is false, unless the system property {@code redtier.allowLossyPayloads} or
+         * REDTIER_ALLOW_LOSSY_PAYLOADS is true.
+         */
+        public Builder allowLossyPayloads(boolean allowed) {
+            settings.allowLossyPayloads = allowed;
             return this;
         }
 

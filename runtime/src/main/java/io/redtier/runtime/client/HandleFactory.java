@@ -23,6 +23,7 @@ import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.identity.Identities;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
 import io.redtier.runtime.limit.InMemoryDecisions;
@@ -47,7 +48,6 @@ import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,15 +56,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects the parts of one {@link Redtier}, and creates its caches, locks and queues. Thread-safe; to be closed. */
 public final class HandleFactory implements AutoCloseable {
     private static final long FILE_INTERVAL_SECONDS = 2;
     private static final Duration FIRST_KEYS_TIMEOUT = Duration.ofSeconds(3);
 
-    private final ObjectMapper json;
+    private final PayloadFormat payloads;
     /** For cached values: reads sets in their order. */
     private final ObjectMapper cacheJson;
 
@@ -87,6 +85,7 @@ public final class HandleFactory implements AutoCloseable {
     /**
      * @param instanceName name of this instance in reports
      * @param json         writes and reads values
+     * @param payloads     writes and reads jobs and write-behind changes
      * @param registry     the application's
      * @param limitsInMemory whether rate limits may decide without a round trip
      */
@@ -94,13 +93,14 @@ public final class HandleFactory implements AutoCloseable {
             ConnectionSettings connections,
             String instanceName,
             ObjectMapper json,
+            PayloadFormat payloads,
             MeterRegistry registry,
             Time time,
             boolean limitsInMemory) {
         // Besides those of the application's registry: they are what an instance reports to the operator.
         SimpleMeterRegistry own = new SimpleMeterRegistry();
         RecentCounts counts = new RecentCounts(own, System::nanoTime);
-        this.json = json;
+        this.payloads = payloads;
         this.cacheJson = WholeJson.keepingOrder(json);
         this.meters = new CompositeMeterRegistry().add(registry).add(own);
         this.time = time;
@@ -124,6 +124,10 @@ public final class HandleFactory implements AutoCloseable {
 
     public PolicyStore policies() {
         return policies;
+    }
+
+    public WorkerRegistry workers() {
+        return backgroundTasks.workers;
     }
 
     public RateLimiter limiter() {
@@ -152,7 +156,11 @@ public final class HandleFactory implements AutoCloseable {
 
     public <T> WriteBehind<T> writeBehind(String name, JavaType type) {
         return new PolicyWriteBehind<>(
-                values(name, type), changes(name, type), backgroundTasks.holds, meters, backgroundTasks.running);
+                values(name, type),
+                changes(name, type),
+                backgroundTasks.holds,
+                meters,
+                workers().members());
     }
 
     private <T> PolicyCache<T> values(String name, JavaType type) {
@@ -206,7 +214,7 @@ public final class HandleFactory implements AutoCloseable {
         PendingWrites<T> changes = (PendingWrites<T>) pendingWrites.computeIfAbsent(
                 new CacheHandle(name, type),
                 handle -> new PendingWrites<>(
-                        name, cacheJson, type, policies, earlier, reason -> cacheWorkers.reportAltered(name, reason)));
+                        name, payloads, type, policies, earlier, reason -> cacheWorkers.reportAltered(name, reason)));
         return changes;
     }
 
@@ -221,12 +229,12 @@ public final class HandleFactory implements AutoCloseable {
     public <T> Queue<T> queue(String name, JavaType type) {
         return new StreamQueue<>(
                 name,
-                json,
+                payloads,
                 type,
                 policies,
                 backgroundTasks.notifier,
                 new QueueMeters(meters, name),
-                backgroundTasks.running);
+                workers().members());
     }
 
     /** @param policy its name, or {@code <namespace>/<name>}; null: the only one */
@@ -242,7 +250,6 @@ public final class HandleFactory implements AutoCloseable {
 
     /** Runs the background tasks of one {@link Redtier} until it is closed. Thread-safe. */
     private static final class BackgroundTasks implements AutoCloseable {
-        private static final Logger LOG = LoggerFactory.getLogger(BackgroundTasks.class);
         /** One for each Redis that hangs, and one more. */
         private static final int RENEWAL_THREADS = 4;
 
@@ -259,6 +266,8 @@ public final class HandleFactory implements AutoCloseable {
         /** Workers and subscriptions to close with it. */
         final Set<AutoCloseable> running = ConcurrentHashMap.newKeySet();
 
+        final WorkerRegistry workers = new WorkerRegistry();
+
         /** Has no threads until it is used. */
         final AsyncOperations operations = new AsyncOperations();
 
@@ -266,38 +275,16 @@ public final class HandleFactory implements AutoCloseable {
             renewals = time.scheduler("redtier-lock-renewal", RENEWAL_THREADS);
             locks = new LockServices(time, renewals);
             running.add(operations);
+            running.add(workers);
         }
 
         @Override
         public void close() {
-            endAll();
+            WorkerRegistry.closeAll(running);
             files.shutdownNow();
             holds.shutdownNow();
             renewals.shutdownNow();
             notifier.close();
-        }
-
-        /** In parallel: each may wait for its work to finish. */
-        private void endAll() {
-            List<Thread> ends = running.stream()
-                    .map(work -> new Thread(() -> end(work), "redtier-close"))
-                    .toList();
-            ends.forEach(Thread::start);
-            try {
-                for (Thread one : ends) {
-                    one.join();
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }
-
-        private static void end(AutoCloseable work) {
-            try {
-                work.close();
-            } catch (Exception e) {
-                LOG.warn("a component of Redtier did not close cleanly: {}", e.getMessage());
-            }
         }
     }
 }

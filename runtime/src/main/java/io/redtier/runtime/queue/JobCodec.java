@@ -5,20 +5,39 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.NewJob;
-import io.redtier.runtime.json.TypedJson;
+import io.redtier.runtime.json.PayloadFormat;
+import io.redtier.runtime.json.PayloadJson;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Encodes payloads and events of one queue as JSON. Thread-safe. */
 final class JobCodec<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(JobCodec.class);
     private static final int LARGEST_PAYLOAD = 1 << 20;
     private static final ObjectMapper EVENTS = new ObjectMapper();
 
     private final String queue;
-    private final TypedJson<T> json;
+    private final UnreadableJobs unreadable;
+    private final PayloadJson<T> json;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
-    JobCodec(String queue, ObjectMapper json, JavaType type) {
+    JobCodec(String queue, PayloadFormat format, JavaType type) {
         this.queue = queue;
-        this.json = new TypedJson<>("queue \"" + queue + '"', json, type);
+        this.unreadable = new UnreadableJobs(queue);
+        this.json = new PayloadJson<>("queue \"" + queue + '"', format, type, this::warnOnce);
+    }
+
+    private void warnOnce(String loss) {
+        if (warned.compareAndSet(false, true)) {
+            LOG.warn("a job of queue \"{}\" loses data as JSON, which allowLossyPayloads permits: {}", queue, loss);
+        }
+    }
+
+    /** Notes that this process has workers for the payloads that it encodes. */
+    void noteWorkers() {
+        json.noteConsumer();
     }
 
     QueueStore.Sent encode(NewJob<? extends T> job) {
@@ -34,6 +53,20 @@ final class JobCodec<T> {
     /** @throws IOException if it is no JSON of this type */
     T decode(byte[] payload) throws IOException {
         return json.read(payload);
+    }
+
+    /** As {@link #decode}, with an exception that no handler can throw. */
+    T decodeForHandler(byte[] payload) throws UnreadablePayload {
+        try {
+            return decode(payload);
+        } catch (IOException e) {
+            throw new UnreadablePayload(e);
+        }
+    }
+
+    /** Returns what takes the jobs that {@link #decode} rejects. */
+    UnreadableJobs unreadable() {
+        return unreadable;
     }
 
     static byte[] encode(JobEvent event) {
