@@ -59,7 +59,8 @@ record History(
             counts.put(other.pod(), seen ? lag.after(last, node.data(), replica) : lag.after(replica));
         }
         if (seen) {
-            Sighting now = !node.isPrimary() ? Sighting.DEMOTED : fork < 0 ? Sighting.PRIMARY : Sighting.REPLACED;
+            Sighting now =
+                    !node.isPrimary() ? Sighting.DEMOTED : promoted.isEmpty() ? Sighting.PRIMARY : Sighting.REPLACED;
             return new History(uid, node.data(), counts, next, fork, now);
         }
         // A terminating primary that already has a successor has handed over.
