@@ -47,6 +47,8 @@ reply() {
     read_line "$users/$user"
     REDISCLI_AUTH=$line timeout "${reply_seconds:-2}" redis-cli $options --user "redtier-$user" --no-auth-warning \
       -h "$host" -p "$port" "$@" || true
+  elif [ -z "$password" ]; then # redis-cli would send an empty password, and print the error before the reply
+    timeout "${reply_seconds:-2}" redis-cli $options -h "$host" -p "$port" "$@" || true
   else
     REDISCLI_AUTH=$password timeout "${reply_seconds:-2}" redis-cli $options --no-auth-warning -h "$host" -p "$port" "$@" || true
   fi

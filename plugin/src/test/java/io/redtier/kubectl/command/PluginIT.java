@@ -44,6 +44,7 @@ class PluginIT {
                         .withName("shop-config")
                         .endMetadata()
                         .addToData("common.sh", Files.readString(SCRIPT))
+                        .addToData("identity.sh", Files.readString(SCRIPT.resolveSibling("identity.sh")))
                         .build())
                 .create();
         try (InputStream objects = PluginIT.class.getResourceAsStream("shop.yaml")) {

@@ -57,17 +57,16 @@ class FoundObjectsTest {
     @Test
     void namesTheImmutableFieldsThatDiffer() {
         RedisCluster other = Specs.persistent();
- other.getMetadata().setUid(NEW_UID);
+        other.getMetadata().setUid(NEW_UID);
         other.getSpec().getAuth().setEnabled(false);
 
         assertThat(ImmutableFields.required(objects.foundBy(other)))
                 .containsExactly("spec.persistence.mode: None", "spec.auth.enabled: true");
         other.getSpec().setMode(Mode.Standalone);
-assertThat(ImmutableFields.required(objects.foundBy(other)))
-                .contains("spec.mode: Sentinel");
+        assertThat(ImmutableFields.required(objects.foundBy(other))).contains("spec.mode: Sentinel");
         for (RedisCluster same : List.of(Specs.standalone(), Specs.persistent(), Specs.sharded(), Specs.encrypted())) {
             EarlierObjects earlier = EarlierObjects.of(same);
-assertThat(ImmutableFields.required(earlier.foundBy(earlier.successor("shop"))))
+            assertThat(ImmutableFields.required(earlier.foundBy(earlier.successor("shop"))))
                     .isEmpty();
         }
     }

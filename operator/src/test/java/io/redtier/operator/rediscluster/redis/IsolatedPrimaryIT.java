@@ -103,6 +103,16 @@ class IsolatedPrimaryIT {
     }
 
     @Test
+    void theSentinelsKeepAPrimaryWritableAlsoWithoutPasswords() throws IOException {
+        cluster.getSpec().getAuth().setEnabled(false);
+        start();
+
+        shop.pods.kill(replica);
+
+        await("without replica and operator").during(LONG).atMost(PATIENCE).until(this::mustAcceptWrites);
+    }
+
+    @Test
     void aReplacedPrimaryStaysFencedUntilItIsAReplicaAndAcceptsWritesAfterItsNextPromotion() throws IOException {
         start();
         signal(List.of(replica), "STOP");

@@ -116,10 +116,8 @@ final class Operator {
         histories = histories.after(found.nodes());
         histories.discards().forEach(tier.ledger::report);
         found.nodes().stream().filter(NodeView::isPrimary).forEach(node -> tier.ledger.observe(pod(node)));
-        Set<String> ready = found.nodes().stream()
-                .filter(NodeView::isUp)
-                .map(NodeView::pod)
-                .collect(Collectors.toSet());
+        Set<String> ready =
+                found.nodes().stream().filter(NodeView::isUp).map(NodeView::pod).collect(Collectors.toSet());
         state = new ClusterState(Optional.empty(), null, found, ready, Optional.empty(), Optional.empty());
         tier.size = found.dataPods();
         found.nodes().stream()
