@@ -1924,7 +1924,7 @@ spec:
                       other pods and the operator are down rather than cut off, writes
                       fail although no failover can happen. Changing it restarts no
                       pod. Default: true, but false for a RedisCluster that was created
-                      before version 0.4.0.'
+                      before version 1.0.0.'
                     type: boolean
                   parallelSyncs:
                     default: 1

@@ -379,7 +379,7 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * Sets whether queues and write-behind caches accept a value that loses data as JSON, as versions before 0.4.0
+         * Sets whether queues and write-behind caches accept a value that loses data as JSON, as versions before 1.0.0
          * did. The default is false, unless the system property {@code redtier.allowLossyPayloads} or
          * REDTIER_ALLOW_LOSSY_PAYLOADS is true.
          */

@@ -35,7 +35,7 @@ record BackupRecord(String name, String uid, RedisBackupStatus result) {
     static Optional<BackupRecord> ofOriginal(RedisBackup backup) {
         Optional<BackupRecord> record = read(backup);
         if (record.isEmpty() && !hasAnnotation(backup) && labels(backup).containsKey(VELERO_RESTORE)) {
-            // The original has not started, or ran before version 0.4.0.
+            // The original has not started, or ran before version 1.0.0.
             return Optional.of(new BackupRecord(backup.getMetadata().getName(), "", null));
         }
         return record.filter(found -> !backup.getMetadata().getUid().equals(found.uid()));

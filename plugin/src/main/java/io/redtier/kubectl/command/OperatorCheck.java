@@ -93,7 +93,7 @@ final class OperatorCheck {
         }
     }
 
-    /** Versions before 0.4.0 do not name their Lease. Finding none proves nothing, because it is optional. */
+    /** Versions before 1.0.0 do not name their Lease. Finding none proves nothing, because it is optional. */
     private Optional<String> search() {
         List<JsonNode> found;
         try {

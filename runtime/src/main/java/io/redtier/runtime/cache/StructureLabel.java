@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /**
  * The label of the plain library's entries: a fingerprint of the type's structure, in whitespace after the JSON. Readers
- * before 0.4.0 ignore it, because it is shorter than the label of format 2. Immutable.
+ * before 1.0.0 ignore it, because it is shorter than the label of format 2. Immutable.
  */
 final class StructureLabel {
     private static final int LENGTH = 4;

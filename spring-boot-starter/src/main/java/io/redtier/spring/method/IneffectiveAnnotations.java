@@ -32,7 +32,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Logs an error for each of Redtier's annotations that cannot work on its method. The start does not fail, because versions
- * before 0.4.0 accepted these methods. Thread-safe.
+ * before 1.0.0 accepted these methods. Thread-safe.
  */
 final class IneffectiveAnnotations implements BeanPostProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(IneffectiveAnnotations.class);

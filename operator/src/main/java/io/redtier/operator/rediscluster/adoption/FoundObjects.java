@@ -117,7 +117,7 @@ record FoundObjects(RedisCluster cluster, List<HasMetadata> objects, List<Pod> p
                 .map(words -> new IdentityFile(words[0], words[1], words[2]));
     }
 
-    /** Versions before 0.4.0 wrote no identity file. */
+    /** Versions before 1.0.0 wrote no identity file. */
     private Optional<String> namespaceOfBinding() {
         return find(Secret.class, ClusterNames.bindingSecret(cluster))
                 .flatMap(secret -> PasswordEntry.read(secret, "host"))

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Whether an isolated primary in Sentinel mode rejects writes; {@code fence.sh} enforces it. The default is on for a new
- * RedisCluster, and off for one from a version before 0.4.0. The condition records which of the two applies. Pure.
+ * RedisCluster, and off for one from a version before 1.0.0. The condition records which of the two applies. Pure.
  */
 public final class IsolationFencing {
 

@@ -13,7 +13,7 @@ public final class RecordedEpoch {
 
     private RecordedEpoch() {}
 
-    /** Returns what the status records; empty if it was written by a version before 0.4.0. */
+    /** Returns what the status records; empty if it was written by a version before 1.0.0. */
     public static Optional<PrimaryEpoch> of(RedisCluster cluster) {
         return Optional.ofNullable(cluster.getStatus())
                 .map(RedisClusterStatus::getPrimaryEpoch)

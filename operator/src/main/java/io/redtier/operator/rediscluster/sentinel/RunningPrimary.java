@@ -64,7 +64,7 @@ record RunningPrimary(ClusterView view, Epochs epochs, List<NodeView> unseen) {
     }
 
     /**
-     * Versions before 0.4.0 elect in epoch 0. If the last primary was promoted from the history that {@code named} still
+     * Versions before 1.0.0 elect in epoch 0. If the last primary was promoted from the history that {@code named} still
      * has, the sentinels that name it have missed that election.
      */
     private Optional<Choice> electedWithoutEpoch(NodeView named) {

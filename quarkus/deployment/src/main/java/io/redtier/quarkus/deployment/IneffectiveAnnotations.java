@@ -5,7 +5,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import org.jboss.logging.Logger;
 
-/** Logs annotations that cannot work. The build does not fail, because versions before 0.4.0 accepted them. */
+/** Logs annotations that cannot work. The build does not fail, because versions before 1.0.0 accepted them. */
 final class IneffectiveAnnotations {
     private static final Logger LOG = Logger.getLogger(IneffectiveAnnotations.class);
 
