@@ -11,6 +11,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.MetricsTable;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.usage.UsageMetricsTest;
 import java.time.Instant;
 import java.util.List;
@@ -61,6 +62,7 @@ class ClusterMetricsTest {
                 .withReason("WritesRejected")
                 .build()));
         new TopologyMetrics(prometheus).update(cluster("shop"), status, Set.of(), Instant.EPOCH);
+        new DiscardReport(new ClusterMemory(), null, prometheus).update(cluster("shop"), List.of());
 
         Map<String, Set<String>> listed = MetricsTable.labels("Operator");
         listed.keySet()
@@ -72,6 +74,7 @@ class ClusterMetricsTest {
         RedisCluster cluster = new RedisCluster();
         cluster.getMetadata().setNamespace("shop");
         cluster.getMetadata().setName(name);
+        cluster.getMetadata().setUid(name + "-uid");
         return cluster;
     }
 }
