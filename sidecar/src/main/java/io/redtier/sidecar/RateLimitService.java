@@ -9,6 +9,7 @@ import io.redtier.sidecar.check.ActiveRoutes;
 import io.redtier.sidecar.check.CallStatistics;
 import io.redtier.sidecar.check.CheckBudget;
 import io.redtier.sidecar.check.Checker;
+import io.redtier.sidecar.check.Probes;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
@@ -76,12 +77,8 @@ public final class RateLimitService implements AutoCloseable {
         CheckBudget budget = new CheckBudget(limits.requests(), shedding::recordShedRequest);
         EventLoops.await(vertx.deployVerticle(
                 () -> {
-                    verticle = new CheckVerticle(
-                            config,
-                            () -> new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics, budget),
-                            statistics,
-                            inFlight,
-                            shedding);
+                    verticle =
+                            new CheckVerticle(config, () -> checker(workers, budget), statistics, inFlight, shedding);
                     return verticle;
                 },
                 new DeploymentOptions().setInstances(EventLoops.count())));
@@ -101,6 +98,11 @@ public final class RateLimitService implements AutoCloseable {
                 httpPort(),
                 grpcPort(),
                 managementPort());
+    }
+
+    private Checker checker(WorkerExecutor workers, CheckBudget budget) {
+        Probes probes = new Probes(workers, redtier.limiter(), redtier::redeemProbeToken, statistics);
+        return new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics, budget, probes);
     }
 
     /** A new pod gets no calls before it can count them. A later outage of Redis must not remove all pods. */

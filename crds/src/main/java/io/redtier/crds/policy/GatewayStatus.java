@@ -21,4 +21,8 @@ public class GatewayStatus {
 
     @JsonPropertyDescription("The targeted routes for which the policy is in effect.")
     private List<RouteStatus> routes;
+
+    @JsonPropertyDescription(
+            "Checks of about the last ten minutes for a host that no targeted route of the namespace has. Such requests are not limited. Absent until a pod of version 1.0.0 or later has reported.")
+    private Long unknownHostChecks;
 }

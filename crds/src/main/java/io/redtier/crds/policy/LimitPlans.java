@@ -13,6 +13,11 @@ import lombok.Data;
 @ValidationRule(
         value = "has(self.from) == has(self.name)",
         message = "from and name belong together; set both, for example from: Claim and name: plan")
+@ValidationRule(
+        value = "!has(self.from) || self.from != 'Header' || !has(self.name)"
+                + " || self.name.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$')",
+        message = KeyPart.HEADER,
+        fieldPath = ".name")
 @Data
 public class LimitPlans {
 

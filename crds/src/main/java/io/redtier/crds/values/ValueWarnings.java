@@ -124,6 +124,11 @@ public final class ValueWarnings {
                     ".name",
                     has("from", "Query").negate().or(entry("name", matches("^[^?&=\\s]+$"))),
                     KeyPart.QUERY),
+            new ValueRule(
+                    "limits.*.plans",
+                    ".name",
+                    has("from", "Header").negate().or(entry("name", matches("^[A-Za-z0-9!#$%&*+.^_|~-]+\\z"))),
+                    KeyPart.HEADER),
             new ValueRule("limits.*.when.headers.*.value", matches("^\\S(.*\\S)?$"), HeaderMatch.VALUE));
 
     private ValueWarnings() {}

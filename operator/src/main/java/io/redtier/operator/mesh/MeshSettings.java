@@ -1,8 +1,14 @@
 package io.redtier.operator.mesh;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.redtier.crds.rediscluster.ServiceMesh;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,6 +27,8 @@ public record MeshSettings(String directInbound, String directOutbound, String o
     private static final String LINKERD_INJECT = "linkerd.io/inject";
     private static final int ISTIO_TUNNEL = 15008;
     private static final int LINKERD_TUNNEL = 4143;
+    private static final List<String> AMBIENT_PROBE_SOURCES =
+            List.of("169.254.7.127/32", "fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128");
 
     /** Returns the port on which the mesh delivers connections, whichever port the client connected to. */
     public static Optional<Integer> tunnelPort(ServiceMesh mesh) {
@@ -30,6 +38,17 @@ public record MeshSettings(String directInbound, String directOutbound, String o
             case Istio, IstioAmbient -> Optional.of(ISTIO_TUNNEL);
             case Linkerd -> Optional.of(LINKERD_TUNNEL);
         };
+    }
+
+    /** Returns the rule that the kubelet's probes of this port need. Istio's ambient mode changes their source address. */
+    public static Optional<NetworkPolicyIngressRule> probeRule(ServiceMesh mesh, int port) {
+        List<NetworkPolicyPeer> kubelet = AMBIENT_PROBE_SOURCES.stream()
+                .map(cidr -> new NetworkPolicyPeer(new IPBlock(cidr, List.of()), null, null))
+                .toList();
+        return mesh == ServiceMesh.IstioAmbient
+                ? Optional.of(new NetworkPolicyIngressRule(
+                        kubelet, List.of(new NetworkPolicyPort(null, new IntOrString(port), "TCP"))))
+                : Optional.empty();
     }
 
     /** Returns a pod's metadata with the mesh's labels and annotations. Entries that the pod already has win. */

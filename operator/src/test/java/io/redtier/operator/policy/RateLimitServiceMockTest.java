@@ -87,8 +87,12 @@ class RateLimitServiceMockTest {
                 .hasSizeLessThan(6);
 
         world.restartOperator(() -> shop.policy("second").delete());
-        world.eventually("the service is gone", () -> assertThat(ServiceObjects.KINDS)
-                .allSatisfy(kind -> assertThat(shop.object(kind).get()).isNull()));
+        world.eventually("only the Service is left", () -> assertThat(ServiceObjects.KINDS)
+                .filteredOn(kind -> shop.object(kind).get() != null)
+                .containsExactly(Service.class));
+        assertThat(shop.object(Service.class).get().getMetadata().getOwnerReferences())
+                .as("Istio denies all requests if the garbage collector deletes the Service")
+                .isEmpty();
     }
 
     private static List<String> callers(RouteObjects objects) {
@@ -126,9 +130,10 @@ class RateLimitServiceMockTest {
         shop.report(
                 document,
                 Map.of("edge/per-ip", new LimitCounts(10, 3, 0, Map.of("203.0.113.7", 3L))),
-                new GatewayCalls(13, 0, Set.of("edge-status/edge"), null));
+                new GatewayCalls(13, 0, Set.of("edge-status/edge"), null, 4L));
         shop.condition("edge", "Enforced", "Enforced");
-        shop.condition("edge", "GatewayConnected", "Called");
+        assertThat(shop.condition("edge", "GatewayConnected", "Called")).contains("hosts that no targeted route has");
+        assertThat(shop.status("edge").getGateway().getUnknownHostChecks()).isEqualTo(4);
         assertThat(shop.status("edge").getLimits()).singleElement().satisfies(limit -> {
             assertThat(limit.getName()).isEqualTo("per-ip");
             assertThat(limit.getTopKeys()).extracting("key").containsExactly("203.0.113.7");

@@ -16,11 +16,7 @@ public final class CaddyWiring {
         List<String> proxies = policy.requests().trustedProxies();
         String settings = (proxies.isEmpty() ? "" : "\t\ttrusted_proxies " + String.join(" ", proxies) + "\n")
                 + (failsOpen ? failover(name) : "");
-        String text = policy.heading()
-                + policy.failure().comment()
-                + policy.hostsComment()
-                + """
-                # Import this file at the top level of the Caddyfile, and add "import %1$s" to the site block of the routes.
+        String text = """
                 (%1$s) {
                 \tforward_auth %2$s {
                 \t\turi /check/forward-auth
@@ -47,7 +43,14 @@ public final class CaddyWiring {
                                 settings,
                                 policy.requests().timeoutSeconds())
                 + (failsOpen ? fallbackSite(name) : "");
-        return new Wiring(text, policy.failureWarnings());
+        return new Printout(policy, "Caddy 2.6")
+                .failureMode()
+                .hosts()
+                .step("Import this file at the top level of the Caddyfile.")
+                .step("Add \"import " + name + "\" to the site block of the routes, and keep its basic_auth and"
+                        + " forward_auth. Then run caddy validate, and reload Caddy.")
+                .text(text)
+                .finish("Remove both import directives, and reload Caddy.");
     }
 
     /** Caddy cannot continue after a failed check, but it can retry the check at a second upstream. */

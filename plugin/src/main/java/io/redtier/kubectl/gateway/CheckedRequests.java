@@ -7,6 +7,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.RouteEntry;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ public record CheckedRequests(
 
     private static final int UNAUTHORIZED = 401;
 
+    /** Versions before 1.0.0 accepted any text in {@code plans.name}. No request has such a header, and Envoy rejects it. */
+    private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
+
     /** Derives the values from the policy document of a rate limit service. */
     static CheckedRequests of(PolicyDocument document) {
         List<LimitEntry> limits = document.limits().values().stream()
@@ -45,6 +49,7 @@ public record CheckedRequests(
                 .orElse(0);
         return new CheckedRequests(
                 sorted(Stream.concat(limits.stream().flatMap(CheckedRequests::headersOf), routeHeaders)
+                        .filter(HEADER_NAME.asMatchPredicate())
                         .map(name -> name.toLowerCase(Locale.ROOT))),
                 sorted(limits.stream().flatMap(CheckedRequests::statusesOf)),
                 sorted(document.gateway().policies().values().stream()

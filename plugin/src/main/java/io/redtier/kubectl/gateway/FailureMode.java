@@ -38,10 +38,4 @@ public record FailureMode(boolean allows, String reason) {
                 ? Optional.of("policy " + limit.policy() + " has a limit of 0")
                 : Optional.empty();
     }
-
-    /** Returns a comment line that states the mode and its reason. */
-    String comment() {
-        return "# While the service is unavailable, requests are " + (allows ? "allowed" : "rejected") + ", because "
-                + reason + ".\n";
-    }
 }

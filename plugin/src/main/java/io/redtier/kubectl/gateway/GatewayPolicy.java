@@ -12,6 +12,7 @@ import io.redtier.runtime.document.RouteEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,13 @@ public record GatewayPolicy(
 
     /** The header in which the service tells a sidecar or the library that a request was already counted. */
     static final String COUNTED = RateLimiter.TICKET_HEADER;
+
+    /** The namespace becomes part of names that a Caddyfile cannot quote. */
+    public GatewayPolicy {
+        if (!namespace.matches("[a-z0-9][a-z0-9-]*")) {
+            throw new PluginFailure(ExitCode.USAGE, "'" + namespace + "' is not a valid name of a namespace");
+        }
+    }
 
     /** A targeted route. */
     public record Target(RouteKind kind, String name) {}
@@ -105,27 +113,14 @@ public record GatewayPolicy(
                 .toList();
     }
 
-    /** Returns the comment with which every wiring begins. */
-    String heading() {
-        return "# Checks requests against the RateLimitPolicies of namespace " + namespace + ". Generated for policy "
-                + name
-                + ".\n# One check applies all these policies, so a request that passes two checks counts twice.\n";
+    /** Returns the namespaces of the gateway's pods. */
+    List<String> gatewayNamespaces() {
+        return pods.stream().map(Pods::namespace).distinct().toList();
     }
 
-    /** Returns a comment for gateways that do not take their host names from the routes. */
-    String hostsComment() {
-        return hosts.isEmpty()
-                ? ""
-                : "# The policy limits only the hosts " + Templates.list(hosts)
-                        + ". Do not serve the app under other names, or as the default site.\n";
-    }
-
-    /** Returns a warning if wiring that fails open might also cover a policy that fails closed. */
-    List<String> failureWarnings() {
-        return failure.allows() && !othersFailure.allows()
-                ? List.of("this configuration fails open, but " + othersFailure.reason()
-                        + "; if the configuration also covers that policy's routes, add --on-failure deny")
-                : List.of();
+    /** Returns the name by which kubectl lists routes of this kind. */
+    static String resource(RouteKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT) + (kind == RouteKind.Ingress ? "es." : "s.") + kind.group();
     }
 
     private static List<Target> targets(JsonNode policy) {

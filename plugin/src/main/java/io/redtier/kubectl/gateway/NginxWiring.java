@@ -1,16 +1,16 @@
 package io.redtier.kubectl.gateway;
 
-import static io.redtier.kubectl.gateway.Templates.commented;
-import static io.redtier.kubectl.gateway.Templates.each;
-import static io.redtier.kubectl.gateway.Templates.list;
-
 import io.redtier.crds.policy.RouteKind;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.PluginFailure;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class NginxWiring {
 
-    private static final String PATH = "/check/auth-request";
+    static final String PATH = "/check/auth-request";
 
     /** The headers of a rejection that the client receives. */
     private static final List<String> RELAYED = List.of(
@@ -47,15 +47,14 @@ public final class NginxWiring {
      * @param upstream the name of an {@code upstream} block with keepalive connections to the service; may be null
      */
     public static Wiring server(GatewayPolicy policy, String upstream) {
+        if (upstream != null && !upstream.matches("[A-Za-z0-9][\\w.-]*")) {
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "--upstream '" + upstream + "' is not a valid name; use letters, digits, '.', '_' and '-'");
+        }
         String counted = GatewayPolicy.COUNTED + " " + variable(GatewayPolicy.COUNTED) + ";\n";
-        String text = policy.heading()
-                + policy.failure().comment()
-                + policy.hostsComment()
-                + """
-                # Include this file in the server block of the routes. nginx inherits error_page and proxy_set_header only into
-                # blocks that have none. Repeat those of the http block in the server block, and these in locations that have their own.
-                """
-                + (upstream == null ? keepaliveHint(policy) : "")
+        String text = "\n# With satisfy any, an allowed check would bypass the login and the access rules.\n"
+                + "satisfy all;\n"
                 + "auth_request /_redtier/check;\n"
                 + "error_page 403 = @redtier_rejected;\n"
                 + "proxy_set_header " + counted
@@ -85,56 +84,46 @@ public final class NginxWiring {
                                 upstream == null ? "close" : "",
                                 check(policy).indent(4))
                 + locations(policy);
-        return new Wiring(text, policy.failureWarnings());
+        return steps(policy, upstream)
+                .text(text)
+                .finish("Remove the include directive and the directives that you copied, and reload nginx. nginx does"
+                        + " not start while the host name of the service is unknown.");
     }
 
-    /** Returns a merge patch with the annotations of ingress-nginx. */
+    private static Printout steps(GatewayPolicy policy, String upstream) {
+        Printout out = new Printout(policy, "nginx 1.14")
+                .failureMode()
+                .hosts()
+                .warn("cannot read nginx's configuration. Do not include this file if the http block has auth_request,"
+                        + " or a location has satisfy any: the check would replace or bypass that login. A location with"
+                        + " its own auth_request is not limited. auth_basic, allow and deny keep working")
+                .step("List the directives that interact with the check:")
+                .exampleLine("nginx -T | grep -E 'auth_request|satisfy|error_page|proxy_set_header|set_real_ip_from'")
+                .note(
+                        "nginx inherits error_page and proxy_set_header only into blocks that have none. Repeat those of the"
+                                + " http block in the server block, and those of this file in locations that have their own."
+                                + " set_real_ip_from must name only your load balancers, or clients can choose their address.")
+                .step("Include this file in the server block of the routes, run nginx -t, and reload nginx.");
+        return upstream != null
+                ? out
+                : out.note("Each check opens a connection. To reuse connections, add this to the http block and use"
+                                + " --upstream redtier:")
+                        .exampleLine("upstream redtier { server " + policy.http() + "; keepalive 64; }");
+    }
+
+    /** Returns the patch for ingress-nginx where no existing object is known, with warnings about what it replaces. */
     public static Wiring ingress(GatewayPolicy policy) {
-        List<String> ingresses = policy.names(RouteKind.Ingress);
-        if (ingresses.isEmpty()) {
-            throw new PluginFailure(
-                    ExitCode.USAGE,
-                    "RateLimitPolicy '" + policy.name() + "' targets no Ingress, and ingress-nginx serves no other"
-                            + " routes; target an Ingress, or use --for nginx");
-        }
-        String text = policy.heading()
-                + policy.failure().comment()
-                + loadBalancers(policy)
-                + """
-                # Add these annotations to the Ingresses %s, for example with kubectl patch ingress NAME --patch-file FILE.
-                # The controller needs allow-snippet-annotations: "true" and annotations-risk-level: Critical.
-                # Only one Ingress of each host can have a server-snippet.
-                metadata:
-                  annotations:
-                    nginx.ingress.kubernetes.io/auth-url: "http://%s%s"
-                    nginx.ingress.kubernetes.io/auth-response-headers: %s
-                    nginx.ingress.kubernetes.io/auth-snippet: |
-                %s    nginx.ingress.kubernetes.io/configuration-snippet: |
-                %s    nginx.ingress.kubernetes.io/server-snippet: |
-                %s""".formatted(
-                                list(ingresses),
-                                policy.http().fullyQualified(),
-                                PATH,
-                                GatewayPolicy.COUNTED,
-                                (skipRepeatedCheck() + check(policy)).indent(6),
-                                ("error_page 403 = @redtier_rejected;\n" + captures(Stream.of())).indent(6),
-                                locations(policy).indent(6));
-        return new Wiring(text.replaceAll("(?m) +$", ""), policy.failureWarnings());
+        return IngressNginxWiring.of(policy, (resource, namespace) -> Optional.empty(), null);
     }
 
-    /** By default, the controller replaces X-Forwarded-For with the address that connected to it. */
-    private static String loadBalancers(GatewayPolicy policy) {
-        List<String> proxies = policy.requests().trustedProxies();
-        return proxies.isEmpty()
-                ? ""
-                : "# The controller must trust the load balancers too, or all their clients count as one. Add this to its ConfigMap:\n"
-                        + commented(
-                                "enable-real-ip: \"true\"\nproxy-real-ip-cidr: \"" + String.join(",", proxies) + "\"");
+    /** Returns the directives for the location that calls the service. */
+    static String checkDirectives(GatewayPolicy policy) {
+        return skipRepeatedCheck() + check(policy);
     }
 
-    private static String keepaliveHint(GatewayPolicy policy) {
-        return "# Each check opens a connection. To reuse connections, add this to the http block and use --upstream redtier:\n"
-                + commented("upstream redtier { server " + policy.http() + "; keepalive 64; }");
+    /** Returns the directives for a location whose requests are checked. */
+    static String locationDirectives() {
+        return "error_page 403 = @redtier_rejected;\n" + captures(Stream.of());
     }
 
     private static String skipRepeatedCheck() {
@@ -165,7 +154,8 @@ public final class NginxWiring {
             """.formatted(policy.requests().timeoutSeconds());
     }
 
-    private static String locations(GatewayPolicy policy) {
+    /** Returns the named locations, which belong in the server block. */
+    static String locations(GatewayPolicy policy) {
         Set<Integer> statuses = new TreeSet<>(OWN_STATUSES);
         statuses.addAll(policy.requests().statuses());
         statuses.remove(USUAL_STATUS);
@@ -197,6 +187,10 @@ public final class NginxWiring {
                         each(statuses, status -> "    if ($redtier_status = %1$s) { return %1$s $redtier_problem; }\n"
                                 .formatted(status)),
                         USUAL_STATUS);
+    }
+
+    private static <T> String each(Collection<T> items, Function<T, String> text) {
+        return items.stream().map(text).collect(Collectors.joining());
     }
 
     private static String variable(String header) {

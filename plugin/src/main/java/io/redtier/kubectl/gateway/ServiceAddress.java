@@ -36,6 +36,10 @@ public record ServiceAddress(String host, int port) {
         return host.split("\\.", -1)[0];
     }
 
+    boolean isIpAddress() {
+        return host.matches("\\[.*|[0-9.]+");
+    }
+
     /** Returns the address with the default cluster domain, for programs that do not use DNS search domains. */
     ServiceAddress fullyQualified() {
         return host.endsWith(".svc") ? new ServiceAddress(host + ".cluster.local", port) : this;

@@ -7,6 +7,13 @@ import java.util.regex.Pattern;
 /** Makes one line, and an exit code, of what kubectl says when it fails. Pure. */
 final class Failures {
 
+    /** The message for a kind that the API server does not know. */
+    static final String NO_CRD = "Redtier's CRDs are not installed in this Kubernetes cluster;"
+            + " install the Helm chart, or choose another --context";
+
+    /** The beginning of the message for a request that RBAC denies. */
+    static final String DENIED = "permission denied: ";
+
     private static final int LONGEST = 400;
 
     private static final Pattern FROM_SERVER = Pattern.compile("Error from server(?: \\((\\w+)\\))?: (.*)");
@@ -38,10 +45,7 @@ final class Failures {
                 .orElse("kubectl failed without an error message");
         String line = last.length() <= LONGEST ? last : last.substring(0, LONGEST) + "...";
         if (UNKNOWN_KIND.stream().anyMatch(line::contains)) {
-            return new PluginFailure(
-                    ExitCode.FAILED,
-                    "Redtier's CRDs are not installed in this Kubernetes cluster;"
-                            + " install the Helm chart, or choose another --context");
+            return new PluginFailure(ExitCode.FAILED, NO_CRD);
         }
         if (line.contains(NO_CLUSTER)) {
             return new PluginFailure(
@@ -56,7 +60,7 @@ final class Failures {
         if (server.matches()) {
             return switch (server.group(1) == null ? "" : server.group(1)) {
                 case "NotFound" -> new PluginFailure(ExitCode.NOT_FOUND, server.group(2));
-                case "Forbidden" -> new PluginFailure(ExitCode.FAILED, "permission denied: " + server.group(2));
+                case "Forbidden" -> new PluginFailure(ExitCode.FAILED, DENIED + server.group(2));
                 default -> new PluginFailure(ExitCode.FAILED, server.group(2));
             };
         }

@@ -80,6 +80,25 @@ public final class Kubectl {
         return items;
     }
 
+    /** Returns the objects of a kind whose CRD may be missing; empty if the user has no permission to list them. */
+    public Optional<List<JsonNode>> listIfAllowed(String kind) {
+        List<String> arguments = new ArrayList<>(List.of("get", kind, "--output=json"));
+        if (target.allNamespaces()) {
+            arguments.add("--all-namespaces");
+        }
+        try {
+            return Optional.of(read(arguments).path("items").valueStream().toList());
+        } catch (PluginFailure e) {
+            if (e.getMessage().equals(Failures.NO_CRD)) {
+                return Optional.of(List.of());
+            }
+            if (e.getMessage().startsWith(Failures.DENIED)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /** API servers list what a namespace has that does not exist: nothing. */
     private void requireNamespace() {
         String namespace = namespace();

@@ -176,6 +176,21 @@ class PolicyCommandsMockTest extends CommandFixture {
         assertThat(kubectl.run("gateway", "edge", "--for=envoy-gateway", "--on-failure=deny", "-n", "kube-public")
                         .out())
                 .contains("kind: SecurityPolicy", "failOpen: false");
+        client().resource("""
+                apiVersion: networking.k8s.io/v1
+                kind: Ingress
+                metadata:
+                  name: shop
+                  namespace: kube-public
+                  annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example"}
+                spec: {rules: [{host: shop.test}]}
+                """).create();
+        Result login = kubectl.run("gateway", "edge", "--for=ingress-nginx", "-n", "kube-public");
+        assertThat(login).extracting(Result::exitCode, Result::out).containsExactly(3, "");
+        assertThat(login.err()).contains("would replace the login");
+        assertThat(kubectl.run("gateway", "edge", "--verify=http://127.0.0.1:1", "-n", "kube-public")
+                        .err())
+                .contains("version 1.0.0 or later");
         String kubeconfig = server.kubeconfig().toString();
         assertThat(kubectl.runAlone("__complete", "--", "gateway", "--kubeconfig", kubeconfig, "-n", "kube-public", "e")
                         .out())

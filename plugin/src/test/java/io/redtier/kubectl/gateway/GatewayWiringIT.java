@@ -7,6 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.redtier.kubectl.gateway.EdgePolicy.Limit;
 import io.redtier.kubectl.gateway.RealGateways.Gateway;
+import io.redtier.kubectl.probe.Finding;
+import io.redtier.kubectl.probe.ProbeTarget;
+import io.redtier.kubectl.probe.Verification;
+import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.sidecar.TestRateLimitService;
 import io.redtier.testredis.RedisProcess;
@@ -40,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GatewayWiringIT {
     private static final String BALANCED_HOST = "balanced.test";
     private static final String LOAD_BALANCER = "127.203.0.1";
+    private static final String SIGNING_KEY = "signing key of the test";
     private static final List<Integer> THREE_PASS = List.of(200, 200, 200, 429, 429);
     private static final AtomicInteger CLIENTS = new AtomicInteger();
 
@@ -87,6 +92,7 @@ class GatewayWiringIT {
     private static ServiceAddress startService(EdgePolicy policy) throws IOException {
         Path policies = Files.createDirectory(directory.resolve("policy"));
         Files.write(policies.resolve("policies.json"), PolicyDocuments.write(policy.document(redis.address())));
+        Files.writeString(policies.resolve(DocumentSignature.KEY_ENTRY), SIGNING_KEY);
         // No other process uses the ports of this address.
         String host = redis.host();
         ProcessBuilder builder = new ProcessBuilder(
@@ -299,6 +305,30 @@ class GatewayWiringIT {
 
         assertThat(denied.status()).isEqualTo(403);
         assertThat(denied.headers().get("Content-Type")).isEqualTo("text/html");
+        assertThat(send(Gateway.INGRESS_NGINX, failsOpen, "GET /", "X-Blocked: 1")
+                        .status())
+                .as("the snippet that the Ingress had before")
+                .isEqualTo(410);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void probesReportTheLimitsAndTheClientAddress(Gateway gateway) {
+        InetSocketAddress site = gateways.site(gateway, failsOpen);
+        assertThat(verify(site, HOST))
+                .hasSize(4)
+                .allMatch(line -> line.startsWith("OK"))
+                .anyMatch(line -> line.endsWith("GET shop.test/api/items matches the limits edge/per-ip"));
+        assertThat(verify(site, "alias.test"))
+                .anyMatch(line -> line.matches("FAILED +the host alias.test matches no.*"));
+    }
+
+    private static List<String> verify(InetSocketAddress site, String host) {
+        String address = site.getHostString() + ":" + site.getPort();
+        ProbeTarget target = ProbeTarget.parse("http://" + host + "/api/items?a=b", address, null, List.of());
+        return Verification.run(target, "shop/edge", SIGNING_KEY, null).stream()
+                .map(Finding::line)
+                .toList();
     }
 
     @ParameterizedTest

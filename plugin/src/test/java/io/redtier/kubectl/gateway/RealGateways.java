@@ -192,8 +192,16 @@ final class RealGateways implements AutoCloseable {
     }
 
     private String ingressServer(GatewayPolicy site) {
-        JsonNode annotations =
-                EdgePolicy.parse(NginxWiring.ingress(site).text()).at("/metadata/annotations");
+        ExistingObjects ingress = Printed.existing("""
+            kind: Ingress
+            metadata:
+              namespace: %s
+              name: shop
+              annotations: {nginx.ingress.kubernetes.io/configuration-snippet: "if ($http_x_blocked) { return 410; }"}
+            """.formatted(site.namespace()));
+        JsonNode annotations = EdgePolicy.parse(
+                        IngressNginxWiring.of(site, ingress, null).text())
+                .at("/metadata/annotations");
         List<String> values = List.of(
                         "server-snippet", "auth-snippet", "auth-url", "auth-response-headers", "configuration-snippet")
                 .stream()

@@ -2,6 +2,10 @@ package io.redtier.kubectl.gateway;
 
 import static io.redtier.kubectl.gateway.EdgePolicy.HOST;
 import static io.redtier.kubectl.gateway.EdgePolicy.parse;
+import static io.redtier.kubectl.gateway.Printed.examples;
+import static io.redtier.kubectl.gateway.Printed.existing;
+import static io.redtier.kubectl.gateway.Printed.objects;
+import static io.redtier.kubectl.gateway.Printed.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +17,6 @@ import io.redtier.runtime.document.RouteEntry.MatchType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The generated Kubernetes objects, and the decisions behind them. {@link GatewayWiringIT} runs the configuration files. */
@@ -21,19 +24,20 @@ class WiringTest {
 
     private final EdgePolicy policy = EdgePolicy.plain("shop");
 
-    private static List<JsonNode> objects(Wiring wiring) {
-        List<String> parts = List.of(wiring.text().split("(?m)^---\n", -1));
-        assertThat(parts.get(0).lines()).allMatch(line -> line.startsWith("#"));
-        return parts.stream().skip(1).map(EdgePolicy::parse).toList();
+    private static Wiring traefik(GatewayPolicy policy, String... objects) {
+        return TraefikWiring.objects(policy, existing(objects));
     }
 
-    /** Returns the examples in the comments, as one YAML document. */
-    private static JsonNode examples(Wiring wiring) {
-        return parse(wiring.text()
-                .lines()
-                .filter(line -> line.startsWith("#   "))
-                .map(line -> line.substring(4))
-                .collect(Collectors.joining("\n")));
+    private static Wiring envoyGateway(GatewayPolicy policy) {
+        return EnvoyGatewayWiring.of(policy, existing());
+    }
+
+    private static Wiring istio(GatewayPolicy policy, String... objects) {
+        return IstioWiring.of(policy, existing(objects), false);
+    }
+
+    private static Wiring contour(GatewayPolicy policy, String... objects) {
+        return ContourWiring.of(policy, existing(objects));
     }
 
     private static List<String> strings(JsonNode list) {
@@ -69,8 +73,7 @@ class WiringTest {
         policy.limit("edge", "queue", new Limit().rate(60, Duration.ofMinutes(1), 40L));
 
         assertThat(NginxWiring.server(policy.read(), null).text()).contains("proxy_read_timeout 45s;");
-        assertThat(TraefikWiring.objects(policy.read()).warnings())
-                .anyMatch(warning -> warning.contains("lower rate.queueSize"));
+        assertThat(traefik(policy.read()).warnings()).anyMatch(warning -> warning.contains("lower rate.queueSize"));
     }
 
     @Test
@@ -85,7 +88,7 @@ class WiringTest {
 
     @Test
     void traefikRewritesTheHttpStatusOfRejectedGrpcCalls() {
-        Wiring wiring = TraefikWiring.objects(policy.readForGrpc());
+        Wiring wiring = traefik(policy.readForGrpc());
         List<JsonNode> objects = objects(wiring);
 
         assertThat(objects.get(1).at("/spec/errors/statusRewrites")).isEqualTo(parse("{'429': 200}"));
@@ -97,7 +100,7 @@ class WiringTest {
 
     @Test
     void traefikTrustsForwardedHeadersOnlyBehindAChainThatClearsThem() {
-        Wiring direct = TraefikWiring.objects(policy.read());
+        Wiring direct = traefik(policy.read());
         assertThat(objects(direct)).singleElement().satisfies(middleware -> {
             assertThat(middleware.at("/metadata/name").asText()).isEqualTo("redtier-ratelimit");
             assertThat(middleware.at("/spec/forwardAuth")).isEqualTo(parse("""
@@ -109,8 +112,8 @@ class WiringTest {
         assertThat(examples(direct).at("/filters/0/extensionRef/name").asText()).isEqualTo("redtier-ratelimit");
         assertThat(direct.text()).contains("router.middlewares: shop-redtier-ratelimit@kubernetescrd");
 
-        List<JsonNode> chain = objects(
-                TraefikWiring.objects(policy.trusting("edge", "10.0.0.0/8").read()));
+        List<JsonNode> chain =
+                objects(traefik(policy.trusting("edge", "10.0.0.0/8").read()));
         assertThat(chain.get(2).at("/metadata/name").asText()).isEqualTo("redtier-ratelimit");
         assertThat(chain.get(2).at("/spec/chain/middlewares").findValuesAsText("name"))
                 .containsExactly(
@@ -124,18 +127,21 @@ class WiringTest {
         String yaml = policy.yaml()
                 .replace("group: networking.k8s.io, kind: Ingress", "group: gateway.networking.k8s.io, kind: Gateway");
 
-        assertThat(TraefikWiring.objects(policy.read(yaml)).text())
+        assertThat(unwrapped(traefik(policy.read(yaml))))
                 .containsSubsequence(
                         "--entryPoints.NAME.http.middlewares", "only to those on other entry points", "ExtensionRef");
     }
 
     @Test
     void ingressNginxIsToldToTrustTheLoadBalancers() {
-        assertThat(NginxWiring.ingress(policy.read()).text()).doesNotContain("real-ip");
+        assertThat(examples(NginxWiring.ingress(policy.read())).has("enable-real-ip"))
+                .isFalse();
 
         assertThat(examples(NginxWiring.ingress(
-                        policy.trusting("edge", "10.0.0.0/8").read())))
-                .isEqualTo(parse("{enable-real-ip: 'true', proxy-real-ip-cidr: 10.0.0.0/8}"));
+                                policy.trusting("edge", "10.0.0.0/8").read()))
+                        .properties())
+                .containsAll(parse("{enable-real-ip: 'true', proxy-real-ip-cidr: 10.0.0.0/8}")
+                        .properties());
     }
 
     @Test
@@ -144,8 +150,7 @@ class WiringTest {
         policy.limit("other", "per-key", new Limit().byHeader("*X-Key#"))
                 .route(HOST, List.of(new RouteEntry.Match(MatchType.Prefix, "/", null, List.of(beta), List.of())));
 
-        JsonNode spec =
-                objects(ExtAuthzWiring.envoyGateway(policy.read())).get(0).path("spec");
+        JsonNode spec = objects(envoyGateway(policy.read())).get(0).path("spec");
 
         assertThat(spec.path("targetRefs").findValuesAsText("kind")).containsExactly("HTTPRoute");
         assertThat(strings(spec.at("/extAuth/headersToExtAuth")))
@@ -159,15 +164,15 @@ class WiringTest {
     void envoyFailsClosedIfALimitRejectsWithAServerError() {
         policy.limit("edge", "busy", new Limit().rejectingWith(503));
 
-        Wiring wiring = ExtAuthzWiring.envoyGateway(policy.read());
+        Wiring wiring = envoyGateway(policy.read());
 
         assertThat(objects(wiring).get(0).at("/spec/extAuth/failOpen").asText()).isEqualTo("false");
-        assertThat(wiring.text()).contains("because a limit rejects with status 503");
+        assertThat(unwrapped(wiring)).contains("because a limit rejects with status 503");
     }
 
     @Test
     void istioChecksTheHostsOfTheRoutesWithAnyPort() {
-        Wiring wiring = ExtAuthzWiring.istio(policy.read());
+        Wiring wiring = istio(policy.read());
         JsonNode authorization = objects(wiring).get(0);
         JsonNode provider = examples(wiring).at("/extensionProviders/0");
 
@@ -178,17 +183,16 @@ class WiringTest {
                 .containsExactly(HOST, HOST + ":*");
         assertThat(provider.at("/envoyExtAuthzHttp/service").asText())
                 .isEqualTo("redtier-ratelimit.shop.svc.cluster.local");
-        assertThat(wiring.warnings()).singleElement().asString().contains("a provider other than redtier-shop");
+        assertThat(wiring.warnings()).isEmpty();
 
-        Wiring wildcard =
-                ExtAuthzWiring.istio(policy.route("*.shop.test", "edge").read());
+        Wiring wildcard = istio(policy.route("*.shop.test", "edge").read());
         assertThat(objects(wildcard).get(0).at("/spec/rules")).isEqualTo(parse("[{}]"));
         assertThat(wildcard.warnings()).anyMatch(warning -> warning.contains("every request"));
     }
 
     @Test
     void contourHasOneDescriptorForEachOptionalHeader() {
-        Wiring wiring = ContourWiring.of(
+        Wiring wiring = contour(
                 policy.limit("edge", "per-key", new Limit().byHeader("X-Key")).read());
         JsonNode descriptors = examples(wiring).at("/rateLimitPolicy/global/descriptors");
 
@@ -210,9 +214,8 @@ class WiringTest {
                 .hasMessageContaining("targets no route");
         assertThatThrownBy(() -> NginxWiring.ingress(policy.read(withoutIngress)))
                 .hasMessageContaining("targets no Ingress");
-        assertThatThrownBy(() -> ExtAuthzWiring.envoyGateway(policy.read(onlyIngress)))
-                .hasMessageContaining("targets only Ingresses");
-        assertThatThrownBy(() -> ExtAuthzWiring.istio(policy.read(yaml.replace("{app: gateway}", "{}"))))
+        assertThatThrownBy(() -> envoyGateway(policy.read(onlyIngress))).hasMessageContaining("targets only Ingresses");
+        assertThatThrownBy(() -> istio(policy.read(yaml.replace("{app: gateway}", "{}"))))
                 .hasMessageContaining("set selector.matchLabels");
     }
 

@@ -11,10 +11,16 @@ import java.util.Set;
  * @param policies  the policies, as {@code <namespace>/<name>}, whose routes have matched a request, whether or not a
  *                  limit has counted that request
  * @param lastError why a call within the last minute was invalid, which indicates a misconfigured gateway; otherwise null
+ * @param unknownHosts the calls of about the last ten minutes for a host that no route has; null before version 1.0.0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record GatewayCalls(long calls, long unmatched, Set<String> policies, String lastError) {
+public record GatewayCalls(long calls, long unmatched, Set<String> policies, String lastError, Long unknownHosts) {
     public GatewayCalls {
         policies = policies == null ? Set.of() : Set.copyOf(policies);
+    }
+
+    /** Creates the calls of an instance that does not count unknown hosts. */
+    public GatewayCalls(long calls, long unmatched, Set<String> policies, String lastError) {
+        this(calls, unmatched, policies, lastError, null);
     }
 }

@@ -66,4 +66,11 @@ class GatewayEntryTest {
         assertThat(previous.gateway()).isNull();
         assertThat(previous.write()).doesNotContain("gateway");
     }
+
+    @Test
+    void readsTheCallsOfAServiceThatDoesNotCountUnknownHosts() {
+        String report = "{\"instance\":\"a\",\"revision\":\"r\",\"gateway\":{\"calls\":3,\"unmatched\":1}}";
+
+        assertThat(InstanceReport.read(report).orElseThrow().gateway()).isEqualTo(new GatewayCalls(3, 1, null, null));
+    }
 }

@@ -31,6 +31,7 @@ public final class CallStatistics {
 
     private final Map<Result, Counter> counters = new EnumMap<>(Result.class);
     private final Set<String> calledPolicies = ConcurrentHashMap.newKeySet();
+    private final RecentCount unknownHosts = new RecentCount();
     private volatile InvalidCall lastInvalid;
     private volatile long loggedNanos = System.nanoTime() - ERROR_MEMORY;
 
@@ -45,6 +46,14 @@ public final class CallStatistics {
 
     void count(Result result) {
         counters.get(result).increment();
+    }
+
+    /** Counts a call that matches no targeted route. */
+    void unmatched(boolean knownHost) {
+        count(Result.UNMATCHED);
+        if (!knownHost) {
+            unknownHosts.increment();
+        }
     }
 
     void matched(Set<String> policies) {
@@ -78,6 +87,7 @@ public final class CallStatistics {
                 (long) counters.values().stream().mapToDouble(Counter::count).sum(),
                 (long) counters.get(Result.UNMATCHED).count(),
                 calledPolicies,
-                invalid != null && System.nanoTime() - invalid.nanos < ERROR_MEMORY ? invalid.message : null);
+                invalid != null && System.nanoTime() - invalid.nanos < ERROR_MEMORY ? invalid.message : null,
+                unknownHosts.get(System.nanoTime()));
     }
 }

@@ -35,6 +35,7 @@ public final class Checker {
     private final Supplier<ActiveRoutes> routes;
     private final CallStatistics statistics;
     private final CheckBudget budget;
+    private final Probes probes;
     private final RequestBatcher<PendingCheck, Outcome> batcher;
 
     private record PendingCheck(StartedCheck started, int units, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
@@ -47,12 +48,14 @@ public final class Checker {
             RateLimiter limiter,
             Supplier<ActiveRoutes> routes,
             CallStatistics statistics,
-            CheckBudget budget) {
+            CheckBudget budget,
+            Probes probes) {
         this.vertx = vertx;
         this.limiter = limiter;
         this.routes = routes;
         this.statistics = statistics;
         this.budget = budget;
+        this.probes = probes;
         this.batcher = new RequestBatcher<>(vertx, workers, this::decide, this::complete);
     }
 
@@ -64,11 +67,15 @@ public final class Checker {
      * @throws InvalidCallException if the gateway did not send a client address
      */
     public Future<Verdict> check(CheckedRequest request, BooleanSupplier abandoned) {
+        return probes.answerOr(request, routes.get(), () -> count(request, abandoned));
+    }
+
+    private Future<Verdict> count(CheckedRequest request, BooleanSupplier abandoned) {
         ActiveRoutes active = routes.get();
         Set<String> policies =
                 active.table().policies(request.method(), request.host(), request.target(), request.headers());
         if (policies.isEmpty()) {
-            statistics.count(Result.UNMATCHED);
+            statistics.unmatched(active.table().knowsHost(request.host()));
             return Future.succeededFuture(Verdict.UNLIMITED);
         }
         GatewayClient client = GatewayClient.of(request.hops(), active.trustedProxies(policies));
@@ -134,7 +141,7 @@ public final class Checker {
                 Verdict.NO_TICKET);
     }
 
-    private static RequestAttributes attributes(CheckedRequest request, GatewayClient client) {
+    static RequestAttributes attributes(CheckedRequest request, GatewayClient client) {
         return new RequestTarget(request.target())
                 .attributes(request.method(), request.headers())
                 .header(HttpHeaders.HOST.toString(), request.host())

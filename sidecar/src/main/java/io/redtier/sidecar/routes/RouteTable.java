@@ -78,6 +78,12 @@ public final class RouteTable {
         return policies;
     }
 
+    /** Returns whether a targeted route has the host of this authority. */
+    public boolean knowsHost(String host) {
+        return candidates(hostName(host)).stream()
+                .anyMatch(candidate -> !candidate.route.policies().isEmpty());
+    }
+
     private static void addWinners(
             List<HostRule> candidates, RoutedRequest request, String path, boolean ignoreCase, Set<String> policies) {
         List<HostRule> matching = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.redtier.operator.policy.ratelimitservice;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -65,7 +66,9 @@ public class RateLimitServices {
                 .build();
         try {
             apply(ServiceNetworking.networkPolicy(metadata, settings, find(NetworkPolicy.class, namespace)));
-            apply(ServiceNetworking.service(metadata));
+            write(ServiceNetworking.service(new ObjectMetaBuilder(metadata)
+                    .withOwnerReferences(List.of())
+                    .build()));
             // A policy with invalid settings keeps its previous version, and so do the pods.
             if (settings.complete() || find(Deployment.class, namespace) == null) {
                 apply(ServiceDeployment.of(metadata, settings, injection, limits.get(namespace)));
@@ -93,9 +96,12 @@ public class RateLimitServices {
                 .build();
     }
 
-    /** Writes only if the desired object or the stored spec has changed since the last write. */
     private void apply(HasMetadata object) {
-        HasMetadata desired = watch.installation().own(object);
+        write(watch.installation().own(object));
+    }
+
+    /** Writes only if the desired object or the stored spec has changed since the last write. */
+    private void write(HasMetadata desired) {
         Key key = new Key(desired.getMetadata().getNamespace(), desired.getClass());
         ReadAfterWriteCache<HasMetadata> cache = watch.serviceObjects().of(desired.getClass());
         if (!new Applied(desired, version(cache.get(key.namespace(), RateLimitService.NAME)))
@@ -113,12 +119,17 @@ public class RateLimitServices {
         return metadata.getUid() + "/" + Objects.toString(metadata.getGeneration(), metadata.getResourceVersion());
     }
 
-    /** Deletes the service of a namespace, if there is one. */
+    /**
+     * Deletes the service of a namespace, if there is one, except for its Service, which therefore has no owner. Without the
+     * Service, Istio denies all requests and nginx does not start, even if they fail open.
+     */
     public void remove(String namespace) {
         for (int i = ServiceObjects.KINDS.size() - 1; i >= 0; i--) {
             Class<? extends HasMetadata> kind = ServiceObjects.KINDS.get(i);
             HasMetadata object = find(kind, namespace);
-            if (object != null && PublishedObjects.workloadOf(object).isPresent()) {
+            if (object != null
+                    && kind != Service.class
+                    && PublishedObjects.workloadOf(object).isPresent()) {
                 watch.serviceObjects().<HasMetadata>of(kind).delete(object);
             }
             applied.remove(new Key(namespace, kind));

@@ -69,6 +69,8 @@ final class ServiceNetworking {
                         .withNamespaceSelector(new LabelSelector())
                         .build()),
                 List.of(port(RateLimitService.MANAGEMENT_PORT))));
+        MeshSettings.probeRule(settings.mesh(), RateLimitService.MANAGEMENT_PORT)
+                .ifPresent(rules::add);
         return new NetworkPolicyBuilder()
                 .withMetadata(metadata)
                 .withNewSpec()

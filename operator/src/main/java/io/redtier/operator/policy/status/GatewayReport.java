@@ -35,6 +35,11 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
     /** The reason while the first pod starts, which needs no warning. */
     public static final String NO_READY_PODS = "NoReadyPods";
 
+    private static final String UNKNOWN_HOSTS =
+            "; warning: recent checks were for hosts that no targeted route has, and"
+                    + " were not limited (status.gateway.unknownHostChecks). If the gateway serves the app under such a host, add"
+                    + " the host to the route";
+
     private static final int LISTED = 16;
     private static final int ERROR_LENGTH = 300;
 
@@ -56,7 +61,17 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
                 .flatMap(ref -> route(ref, entries).stream())
                 .toList();
         status.setRoutes(routes.isEmpty() ? null : routes);
+        status.setUnknownHostChecks(unknownHostChecks().orElse(null));
         return status;
+    }
+
+    /** The host names are not shown, because a shared gateway also sends checks for the hosts of other tenants. */
+    private Optional<Long> unknownHostChecks() {
+        return result.instances().reports().stream()
+                .map(InstanceReport::gateway)
+                .flatMap(calls -> Stream.ofNullable(calls == null ? null : calls.unknownHosts()))
+                .map(count -> Math.max(0, Math.min(count, Integer.MAX_VALUE)))
+                .reduce(Long::sum);
     }
 
     private List<RouteEntry> entries() {
@@ -159,7 +174,8 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
                     "Called",
                     "a gateway has called the rate limit service for this policy's routes"
                             + error.map(text -> "; warning: a recent call was invalid: " + text)
-                                    .orElse(""));
+                                    .orElse("")
+                            + (unknownHostChecks().orElse(0L) > 0 ? UNKNOWN_HOSTS : ""));
         }
         if (error.isPresent()) {
             return StatusCondition.isFalse(

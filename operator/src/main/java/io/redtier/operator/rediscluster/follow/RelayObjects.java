@@ -26,6 +26,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.mesh.MeshSettings;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.Following;
@@ -135,6 +136,11 @@ final class RelayObjects {
                 .endPodSelector()
                 .withPolicyTypes("Ingress")
                 .withIngress(rules)
+                .addAllToIngress(
+                        MeshMembership.of(cluster)
+                                .flatMap(mesh -> MeshSettings.probeRule(mesh, Following.relayPort(0)))
+                                .stream()
+                                .toList())
                 .endSpec()
                 .build();
     }

@@ -80,6 +80,18 @@ class ServiceObjectsTest {
     }
 
     @Test
+    void theKubeletsProbesAreAllowedInIstiosAmbientMode() {
+        NetworkPolicy policy = networkPolicy(null, policy("a", PODS + ", serviceMesh: IstioAmbient"));
+
+        assertThat(policy.getSpec().getIngress()).contains(rule("""
+                from:
+                - ipBlock: {cidr: 169.254.7.127/32}
+                - ipBlock: {cidr: "fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128"}
+                ports: [{port: 9901, protocol: TCP}]
+                """));
+    }
+
+    @Test
     void invalidSettingsNeitherLockTheGatewayOutNorOpenTheService() {
         Policy invalid = policy("a", "networks: [10.0.0.300/8]");
         NetworkPolicy before = networkPolicy(null, policy("a", PODS));

@@ -1,0 +1,8 @@
+-- Marks the token of a gateway probe as used.
+-- KEYS 1 the token's marker
+-- ARGV 1 the marker's lifetime in ms
+-- Reply 1 this is the token's first use | 0 otherwise
+if redis.call('SET', KEYS[1], '1', 'NX', 'PX', ARGV[1]) then
+  return 1
+end
+return 0
