@@ -131,7 +131,14 @@ public class Controllers {
 
     private void startThreads() {
         ConfigurationService configuration = operator.getConfigurationService();
-        configuration.getExecutorServiceManager().start(configuration);
+        ExecutorServiceManager threads = configuration.getExecutorServiceManager();
+        // The SDK creates the manager in a started state, and a started manager keeps its threads.
+        threads.scheduledExecutorService().shutdownNow();
+        threads.stop(Duration.ZERO);
+        threads.start(ConfigurationService.newOverriddenConfigurationService(
+                configuration,
+                overrider -> overrider.withExecutorService(
+                        ReconciliationThreads.create(configuration.concurrentReconciliationThreads()))));
     }
 
     /** On a busy machine what the others begin with would hold it up. */
