@@ -214,13 +214,13 @@ final class ModelTime {
         if (replica.isPrimary()
                 || row == null
                 || model.reaches(replica, replica.primaryId)
-                || row.slots().isEmpty()) {
+                || slotsOfPrimary(replica).isEmpty()) {
             return;
         }
         boolean outdated = running().stream()
                 .anyMatch(owner -> model.reaches(replica, owner.id)
                         && owner.epoch > row.epoch()
-                        && owner.slots.intersects(row.slots()));
+                        && owner.slots.intersects(slotsOfPrimary(replica)));
         if (!outdated && reachesMajority(replica)) {
             takeOver(replica);
         }
@@ -237,8 +237,17 @@ final class ModelTime {
         return (self + owners.stream().filter(id -> model.reaches(server, id)).count()) * 2 > self + owners.size();
     }
 
+    /** Redis binds each slot to one node, so a later claim that a replica knows removes the slot from its primary. */
+    private static Slots slotsOfPrimary(ModelServer replica) {
+        Row primary = replica.table.get(replica.primaryId);
+        return replica.table.values().stream()
+                .filter(row -> row.epoch() > primary.epoch())
+                .map(Row::slots)
+                .reduce(primary.slots(), Slots::without);
+    }
+
     void takeOver(ModelServer replica) {
-        replica.slots = replica.table.get(replica.primaryId).slots();
+        replica.slots = slotsOfPrimary(replica);
         String former = replica.primaryId;
         replica.epoch = model.nextEpoch(replica);
         replica.primaryId = "";
