@@ -475,6 +475,22 @@
   </build>
 
   <profiles>
+    <!-- ./redtier test with the option "changed" builds the dependencies of the marked modules without testing them. -->
+    <profile>
+      <id>unmarked-module</id>
+      <activation>
+        <property>
+          <name>marked-modules-only</name>
+        </property>
+        <file>
+          <missing>${basedir}/target/marked</missing>
+        </file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
     <!-- What ./redtier bench sample-app compares with: its libraries are for nobody else to fetch. -->
     <profile>
       <id>spring-cache</id>

@@ -12,15 +12,15 @@ permissions:
 jobs:
   tests:
     name: test ${{ matrix.option }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
         option: [--full, --chaos, --real-api]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with: {distribution: temurin, java-version: "17", cache: maven}
       # The embedded Kubernetes needs user namespaces, and the tests unpack some programs from Debian packages.
       - run: |
@@ -29,13 +29,36 @@ jobs:
           sudo apt-get install -y debian-archive-keyring
       # The contract tests expect the messages of Kubernetes 1.36, the default of this version of kind.
       - if: matrix.option == '--real-api'
-        uses: helm/kind-action@v1
+        uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with: {version: v0.32.0}
       - if: matrix.option == '--real-api'
         run: echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
       - run: ./redtier test ${{ matrix.option }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: reports${{ matrix.option }}
           path: "**/target/*-reports"
+
+  scenarios:
+    name: scenario ${{ matrix.scenario }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        scenario: [edge, steers, usage, plans, migrate, accidents]
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with: {distribution: temurin, java-version: "17", cache: maven}
+      - run: |
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          sudo apt-get update
+          sudo apt-get install -y debian-archive-keyring
+      # Traefik comes from conda-forge, and the runner has Miniconda.
+      - if: matrix.scenario == 'edge'
+        run: |
+          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
+          echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
+      - run: ./redtier demo --script ${{ matrix.scenario }}

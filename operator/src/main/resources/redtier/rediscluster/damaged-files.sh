@@ -115,6 +115,7 @@ repair_file() {
 }
 
 repair_files() {
+  # shellcheck disable=SC2013
   for part in $(sed -n 's/^file \([^ ]*\) .*type i.*/\1/p' "$aof/appendonly.aof.manifest"); do
     repair_file "$part" || return 1
   done

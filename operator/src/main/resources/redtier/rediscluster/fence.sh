@@ -75,6 +75,7 @@ ask_sentinels() {
       replaced | promoting) objecting=$((objecting + 1)) ;;
     esac
   done
+  # shellcheck disable=SC2086
   set -- $SENTINELS
   reached=no confirmed=no
   [ $((answering * 2)) -le $# ] || reached=yes
