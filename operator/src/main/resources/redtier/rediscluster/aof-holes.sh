@@ -13,6 +13,7 @@ rewrite_aof_with_hole() {
   set --
   while read -r word name rest; do
     case $word:$rest in file:*"type "[bi]*) set -- "$@" "$files/$name" ;; *) continue ;; esac
+    # shellcheck disable=SC3013 # dash and BusyBox support -nt
     [ "$checked" -nt "$files/$name" ] || changed=yes
   done <"$files/appendonly.aof.manifest"
   [ "$changed" = yes ] || return 0
