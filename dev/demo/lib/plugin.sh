@@ -41,9 +41,6 @@ install_plugin() {
     chmod 755 "$bin/$script"
   done
   # Loading classes is most of a start: one run, for which a file plays the API server, writes them down for those that follow.
-  printf '#!/bin/sh\ncat "%s"\n' "$ROOT/plugin/src/main/shell/rehearsal.json" >"$home/rehearsal"
-  chmod 755 "$home/rehearsal"
-  KUBECTL=$home/rehearsal "$java" -XX:ArchiveClassesAtExit="$home/kubectl-redtier.jsa" -Xlog:disable -XX:+UseSerialGC \
+  KUBECTL=$ROOT/plugin/src/main/shell/rehearsal "$java" -XX:ArchiveClassesAtExit="$home/kubectl-redtier.jsa" -Xlog:disable -XX:+UseSerialGC \
     -cp "$home/kubectl-redtier.jar" io.redtier.kubectl.Main status
-  rm "$home/rehearsal"
 }
