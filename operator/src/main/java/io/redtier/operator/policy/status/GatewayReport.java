@@ -36,9 +36,7 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
     public static final String NO_READY_PODS = "NoReadyPods";
 
     private static final String UNKNOWN_HOSTS =
-            "; warning: recent checks were for hosts that no targeted route has, and"
-                    + " were not limited (status.gateway.unknownHostChecks). If the gateway serves the app under such a host, add"
-                    + " the host to the route";
+            "; warning: requests for hosts that no targeted route has are not limited; add all hosts of the app to its route";
 
     private static final int LISTED = 16;
     private static final int ERROR_LENGTH = 300;
@@ -174,8 +172,7 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
                     "Called",
                     "a gateway has called the rate limit service for this policy's routes"
                             + error.map(text -> "; warning: a recent call was invalid: " + text)
-                                    .orElse("")
-                            + (unknownHostChecks().orElse(0L) > 0 ? UNKNOWN_HOSTS : ""));
+                                    .orElse(unknownHostChecks().orElse(0L) > 0 ? UNKNOWN_HOSTS : ""));
         }
         if (error.isPresent()) {
             return StatusCondition.isFalse(
