@@ -3,9 +3,11 @@ package io.redtier.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.relay.api.RelayConfig.Login;
+import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.relay.api.RelayStatus.State;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
@@ -102,6 +104,49 @@ class RelayFaultsIT extends RelayFixture {
 
         awaitInSync(0, primary, follower);
         assertThat(follower.keys()).isEqualTo(1001);
+    }
+
+    @Test
+    void keepsTheCopyOfASourceThatLosesItsAppendOnlyFileAndIsRefilled() throws IOException {
+        Server primary = redis("appendonly yes");
+        source = standalone(primary, null);
+        pushJobs(primary, "old");
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+        shards = List.of(new Shard(PORT, null, status(0).memo()));
+        stopRelay();
+
+        primary.close();
+        primary.start("--appenddirname", "other");
+        pushJobs(primary, "new");
+        startRelay();
+
+        assertThat(awaitProblem(0, Reason.ResyncNeedsApproval).message()).contains("unrelated history");
+        assertThat(follower.<String>ask(jedis -> jedis.lindex("queue", 0))).isEqualTo("old1");
+    }
+
+    @Test
+    void keepsTheCopyOfASourceThatRestartsFromAnOlderSnapshot() throws IOException {
+        Server primary = filled();
+        startRelay();
+        Server follower = follower(PORT);
+        awaitInSync(0, primary, follower);
+        primary.run("SAVE");
+        primary.run("SET after-the-snapshot 1");
+        awaitInSync(0, primary, follower);
+
+        primary.close();
+        primary.start();
+
+        assertThat(awaitProblem(0, Reason.ResyncNeedsApproval).message()).contains("snapshot");
+        assertThat(follower.keys()).isEqualTo(1001);
+    }
+
+    private static void pushJobs(Server primary, String prefix) {
+        primary.run(jedis -> {
+            jedis.eval("for i = 1, 60000 do redis.call('RPUSH', 'queue', ARGV[1] .. i) end", 0, prefix);
+        });
     }
 
     @Test

@@ -11,8 +11,11 @@ import io.redtier.relay.api.RelayStatus.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +27,7 @@ import redis.clients.jedis.Jedis;
 class RelaySourcesIT extends RelayFixture {
 
     @Test
-    void followsASentinelFailoverAndIsNeverPromoted() throws IOException {
+    void followsASentinelFailoverAndIsUnknownToTheSentinel() throws IOException {
         Server primary = redis();
         primary.run("DEBUG POPULATE 1000");
         Server replica = redis("replicaof " + primary.host + " " + Server.PORT, "replica-priority 200");
@@ -45,7 +48,10 @@ class RelaySourcesIT extends RelayFixture {
         assertThat(awaitProblem(0, Reason.SourceNotPrimary).message()).contains("primaryName");
         source = new Source("Sentinel", endpoints, null, "old", new Login("copy", "secret"), null);
         applyConfig();
-        await().until(() -> sentinel.info("master0").contains("slaves=2"));
+        // The sentinel reads both entries from the same reply. Version 0.3.0 recognizes the link by its port.
+        await().until(() -> !sentinel.info("master0").contains("slaves=0"));
+        assertThat(sentinel.info("master0")).contains("slaves=1");
+        assertThat(primary.info("slave1")).contains(",port=0,state=online");
 
         primary.close();
         await().until(() -> replica.info("role").equals("master"));
@@ -139,6 +145,35 @@ class RelaySourcesIT extends RelayFixture {
 
         second.run("CLUSTER DELSLOTS 9000");
         awaitProblem(1, Reason.SlotsChanged);
+    }
+
+    @Test
+    void followsAClusterWithARangeForEverySlotAndRarelyAsksForAllRanges() throws IOException {
+        List<Server> primaries = List.of(redis("cluster-enabled yes"), redis("cluster-enabled yes"));
+        shards = new ArrayList<>();
+        for (int shard = 0; shard < 2; shard++) {
+            int[] slots = IntStream.iterate(shard, slot -> slot < 16384, slot -> slot + 2)
+                    .toArray();
+            primaries.get(shard).ask(jedis -> jedis.clusterAddSlots(slots));
+            shards.add(new Shard(
+                    PORT + shard,
+                    IntStream.of(slots).mapToObj(Integer::toString).collect(Collectors.joining(",")),
+                    null));
+        }
+        Server first = primaries.get(0);
+        first.run("CLUSTER MEET " + primaries.get(1).host + " 6379");
+        await().until(() ->
+                primaries.stream().allMatch(node -> node.ask(Jedis::clusterInfo).contains("cluster_state:ok")));
+        first.run("SET b 1");
+        primaries.get(1).run("SET a 1");
+        source = new Source("Cluster", List.of(first.address()), null, null, null, null);
+        startRelay();
+
+        awaitInSync(0, first, follower(PORT));
+        awaitInSync(1, primaries.get(1), follower(PORT + 1));
+        first.run("CONFIG RESETSTAT");
+        await().until(() -> first.ask(jedis -> jedis.info("commandstats")).matches("(?s).*nodes:calls=\\d\\d.*"));
+        assertThat(first.<String>ask(jedis -> jedis.info("commandstats"))).doesNotContain("cluster|slots");
     }
 
     @Test

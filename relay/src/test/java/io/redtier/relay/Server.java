@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -46,8 +47,9 @@ final class Server implements AutoCloseable {
         return "127." + random.nextInt(202, 210) + "." + random.nextInt(1, 250) + "." + random.nextInt(1, 250);
     }
 
-    void start() throws IOException {
-        process = new ProcessBuilder(command)
+    void start(String... options) throws IOException {
+        process = new ProcessBuilder(
+                        Stream.concat(command.stream(), Stream.of(options)).toList())
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(

@@ -160,6 +160,22 @@ public final class RespConnection implements AutoCloseable {
         return readValue(0);
     }
 
+    /**
+     * Reads the beginning of an array that is too large to hold. The caller reads each element.
+     *
+     * @throws ErrorReplyException if the reply is an error
+     */
+    public int readArrayLength(int maxLength) throws IOException {
+        String line = readLine();
+        if (line.startsWith("-")) {
+            throw new ErrorReplyException(line.substring(1));
+        }
+        if (!line.startsWith("*") || length(line.substring(1)) > maxLength) {
+            throw notResp();
+        }
+        return length(line.substring(1));
+    }
+
     private Resp readValue(int depth) throws IOException {
         String line = readLine();
         spend(line.length() + ITEM_BYTES);

@@ -24,36 +24,21 @@ final class CopyGuard {
      * @param copy null if the relay knows of no complete copy
      */
     static Optional<Problem> checkResync(int port, Memo copy, SyncRequest request, SourceState source) {
-        if (!(copy == null ? endangersUnknownCopy(request, source) : endangers(copy, source))) {
-            return Optional.empty();
-        }
         // An approval covers one copy and one server process, so an old annotation approves nothing else.
         String approval = "resync-"
                 + RelayConfig.hash(port + " " + (copy == null ? "" : copy.history()) + " " + source.runId())
                         .substring(0, 8);
-        return Optional.of(new Problem(
-                Reason.ResyncNeedsApproval,
-                "the source may have lost data (keys: " + source.keys() + (copy == null ? "" : ", copy: " + copy.keys())
-                        + ")",
-                approval));
+        return ResyncRisk.of(copy, request, source)
+                .map(risk -> new Problem(
+                        Reason.ResyncNeedsApproval,
+                        "the source may have lost data: " + risk + " ("
+                                + amount(source.keys(), source.dataBytes())
+                                + (copy == null ? "" : "; copy: " + amount(copy.keys(), copy.bytes())) + ")",
+                        approval));
     }
 
-    private static boolean endangers(Memo copy, SourceState source) {
-        if (copy.keys() == 0) {
-            return false;
-        }
-        if (copy.isContinuedBy(source)) {
-            return source.keys() * 10 < copy.keys();
-        }
-        // Clients refill a server that has restarted empty, so a growing number of keys must not release the guard.
-        return copy.withheld() || source.startedEmpty() || source.keys() * 2 <= copy.keys();
-    }
-
-    /** The relay can restart before the operator has stored a memo. Then only the node's offset shows a copy. */
-    private static boolean endangersUnknownCopy(SyncRequest request, SourceState source) {
-        boolean sameHistory = request.replicationId().equals(source.replicationId())
-                || request.replicationId().equals(source.previousId());
-        return request.offset() > 1 && (!sameHistory || source.keys() == 0);
+    private static String amount(long keys, long bytes) {
+        return keys + " keys" + (keys == 0 || bytes == 0 ? "" : ", " + ResyncRisk.size(bytes));
     }
 
     /** Returns why the nodes cannot load a snapshot. A node deletes its keys before it reads the snapshot's header. */

@@ -61,7 +61,7 @@ final class CopyRecord {
                 .filter(problem -> !settings.config().approved().contains(problem.approval()));
         if (danger.isPresent()) {
             if (memo != null) {
-                remember(memo.asWithheld());
+                remember(memo.withheldFrom(source));
             }
             throw new ProblemException(danger.get());
         }

@@ -26,6 +26,14 @@ final class Link implements AutoCloseable {
     /** Redis's default repl-timeout. A source sends a newline, and a node an acknowledgement, every second. */
     private static final Duration SILENCE = Duration.ofSeconds(60);
 
+    /**
+     * Hides the link from the source's sentinels. Other operators reset sentinels that know an unexpected replica, and a
+     * sentinel that was just reset cannot fail over. INFO shows {@code ip=0.0.0.0,redtier-relay-port=-1,port=0}. A
+     * sentinel takes the first text that ends in {@code port=}, and silently skips a negative port. Announcing that port
+     * itself would break readers that parse the field, including version 0.3.0, which recognizes a link by port 0.
+     */
+    private static final String ANNOUNCED_ADDRESS = "0.0.0.0,redtier-relay-port=-1";
+
     private final RespConnection node;
     private final RespConnection source;
     private final Progress progress;
@@ -77,7 +85,7 @@ final class Link implements AutoCloseable {
     }
 
     /**
-     * The link announces no port, so the source's sentinels cannot reach, promote or reconfigure the node. It announces
+     * The link announces no port, so nothing in the source can reach, promote or reconfigure the node. It announces
      * no capability that needs a second connection, such as Valkey's dual-channel replication.
      */
     private String request(SyncRequest request) throws IOException, ProblemException {
@@ -85,6 +93,14 @@ final class Link implements AutoCloseable {
             source.call("REPLCONF", "capa", "eof", "capa", "psync2");
         } catch (IOException e) {
             throw ProblemException.of(progress.latest().address(), "REPLCONF", e);
+        }
+        try {
+            source.call("REPLCONF", "ip-address", ANNOUNCED_ADDRESS);
+        } catch (ErrorReplyException e) {
+            LOG.warn(
+                    "{} rejects REPLCONF ip-address, so its sentinels list the copy as a replica; stop any operator that"
+                            + " resets them for that reason",
+                    progress.latest().address());
         }
         if (request.version() != null) {
             try {

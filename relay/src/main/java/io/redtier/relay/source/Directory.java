@@ -1,7 +1,6 @@
 package io.redtier.relay.source;
 
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.Resp;
 import io.redtier.relay.resp.RespConnection;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -14,13 +13,13 @@ import java.util.Set;
  */
 final class Directory {
     private final Connector connector;
-    private final String slots;
+    private final ClusterMap cluster;
     private List<Address> servers;
     private int next;
 
     Directory(Connector connector, String slots) {
         this.connector = connector;
-        this.slots = slots;
+        this.cluster = slots == null ? null : new ClusterMap(Slots.first(slots));
         this.servers = connector.endpoints();
     }
 
@@ -58,37 +57,12 @@ final class Directory {
     }
 
     private Address askClusterNode(Address node) throws ProblemException {
-        List<Resp> ranges;
         try (RespConnection connection = connector.node(node)) {
-            ranges = connection.call("CLUSTER", "SLOTS").items();
-        } catch (IOException e) {
-            throw ProblemException.of(node, "CLUSTER SLOTS", e);
+            ClusterMap.Answer answer = cluster.ask(node, connection);
+            Set<Address> known = new LinkedHashSet<>(connector.endpoints());
+            known.addAll(answer.members());
+            servers = List.copyOf(known);
+            return answer.owner();
         }
-        int slot = Slots.first(slots);
-        Set<Address> known = new LinkedHashSet<>(connector.endpoints());
-        Address owner = null;
-        for (Resp range : ranges) {
-            List<Resp> columns = range.items();
-            columns.stream().skip(2).forEach(member -> known.add(address(member, node)));
-            if (Integer.parseInt(columns.get(0).text()) <= slot
-                    && slot <= Integer.parseInt(columns.get(1).text())) {
-                owner = address(columns.get(2), node);
-            }
-        }
-        if (owner == null) {
-            throw new ProblemException(
-                    Reason.SourceNotPrimary,
-                    "no node of the source serves slot " + slot + "; check the source with redis-cli --cluster check");
-        }
-        servers = List.copyOf(known);
-        return owner;
-    }
-
-    /** A node that announces no host is reached at the host of the node that was asked. */
-    private static Address address(Resp member, Address asked) {
-        String host = member.items().get(0).text();
-        return new Address(
-                host.isEmpty() || host.equals("?") ? asked.host() : host,
-                Integer.parseInt(member.items().get(1).text()));
     }
 }

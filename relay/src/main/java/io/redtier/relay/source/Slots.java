@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** Compares the slots of a primary in a Redis Cluster with the slots that the copy was started with. Pure. */
+/** Interprets the slots in replies to CLUSTER NODES. Pure. */
 final class Slots {
-    private static final int COUNT = 16384;
+    static final int COUNT = 16384;
+
     private static final int FIRST_SLOT_COLUMN = 8;
 
     private Slots() {}
@@ -38,6 +39,29 @@ final class Slots {
                     "slots have moved on the source; move them back, or recreate this RedisCluster to copy the new"
                             + " layout (expected on one shard: " + expected + ")");
         }
+    }
+
+    /**
+     * Returns the ID and the address of each node, whether it has failed, and whether it serves a slot. Nodes that agree
+     * on these facts give equal results.
+     *
+     * @param nodes a reply to CLUSTER NODES
+     */
+    static List<String> topology(String nodes, int slot) {
+        return nodes.lines()
+                .map(line -> Arrays.asList(line.split(" ")))
+                .filter(columns -> columns.size() >= FIRST_SLOT_COLUMN)
+                .map(columns -> {
+                    List<String> ranges = columns.stream()
+                            .skip(FIRST_SLOT_COLUMN)
+                            .filter(range -> !range.startsWith("["))
+                            .toList();
+                    return columns.get(0) + " " + columns.get(1) + " "
+                            + List.of(columns.get(2).split(",")).contains("fail") + " "
+                            + parse(ranges).get(slot);
+                })
+                .sorted()
+                .toList();
     }
 
     private static BitSet parse(List<String> ranges) {

@@ -17,7 +17,6 @@ import java.util.Map;
  * @param backlogFrom    the first offset in the replication backlog; {@link Long#MAX_VALUE} without a backlog
  * @param replicasOffset the offset that all of the source's own replicas have acknowledged; {@link Long#MAX_VALUE}
  *                       without replicas
- * @param startedEmpty   whether the server is known to have loaded no keys, neither from disk nor from a primary
  */
 public record SourceState(
         Address address,
@@ -31,20 +30,22 @@ public record SourceState(
         long replicasOffset,
         long keys,
         long dataBytes,
-        boolean startedEmpty) {
+        Lifetime lifetime) {
 
     /** Asks a server, which must be a primary. */
     public static SourceState read(Address address, RespConnection connection) throws ProblemException {
         long now = System.nanoTime();
         try {
-            return parse(address, now, connection.call("INFO").text());
+            String reply = connection.call("INFO").text();
+            return parse(address, now, System.currentTimeMillis(), reply);
         } catch (IOException e) {
             throw ProblemException.of(address, "INFO", e);
         }
     }
 
     /** Parses the reply to INFO. */
-    public static SourceState parse(Address address, long nanoTime, String reply) throws ProblemException {
+    public static SourceState parse(Address address, long nanoTime, long epochMillis, String reply)
+            throws ProblemException {
         Map<String, String> info = new HashMap<>();
         long keys = 0;
         long replicasOffset = Long.MAX_VALUE;
@@ -80,8 +81,21 @@ public record SourceState(
                 replicasOffset,
                 keys,
                 number(info.get("used_memory_dataset")),
-                // Keys from the commands of an append-only file are not counted.
-                "0".equals(info.get("rdb_last_load_keys_loaded")) && "0".equals(info.get("aof_enabled")));
+                new Lifetime(
+                        epochMillis,
+                        epochMillis - 1000 * number(info.get("uptime_in_seconds")),
+                        hasLoadedAof(info),
+                        number(info.get("aof_current_size"))));
+    }
+
+    /**
+     * The base size is 0 after a start without files, until the first rewrite. After a rewrite, only the keys that were
+     * loaded from the snapshot at the beginning of the file are evidence.
+     */
+    private static boolean hasLoadedAof(Map<String, String> info) {
+        return number(info.get("aof_base_size")) > 0
+                && (number(info.get("aof_last_rewrite_time_sec")) < 0
+                        || number(info.get("rdb_last_load_keys_loaded")) > 0);
     }
 
     static ProblemException notPrimary(Address address) {
@@ -107,6 +121,11 @@ public record SourceState(
 
     private static long number(String text) {
         return text != null && text.matches("-?\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    /** Returns whether the server has taken over its data from a primary or from a snapshot, and still knows from which. */
+    public boolean hasPreviousId() {
+        return !previousId.matches("0*");
     }
 
     /** Returns whether this server will answer {@code PSYNC id from} with a partial resynchronization. */
