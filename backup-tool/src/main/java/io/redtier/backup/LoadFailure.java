@@ -52,6 +52,11 @@ final class LoadFailure {
                 + cause.strip();
     }
 
+    /** Returns whether the server reached the end of the file too early. */
+    static boolean isTruncated(String log) {
+        return log.contains("Short read");
+    }
+
     static String otherDatabases(String file) {
         return OTHER_MODE + file + " uses a database other than 0, which Cluster mode cannot restore;"
                 + " delete this RedisCluster, and create it with mode: Sentinel";

@@ -4,34 +4,16 @@ import io.redtier.backup.BackupStorage.StoredFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.OptionalLong;
-import java.util.stream.LongStream;
+import java.util.List;
 
 /** Reads a plain RDB file. Only its header and its end are interpreted; a Redis server parses the rest. Stateless. */
 final class RdbFile {
     private static final int BUFFER = 1 << 16;
     private static final int HEAD = 64;
-    private static final int CHECKSUM = 8;
-    private static final byte END_OPCODE = (byte) 0xff;
 
     /** {@code redis-cli --rdb -} leaves the delimiter of a diskless transfer after the file. */
     private static final int DELIMITER = 40;
-
-    private static final int TAIL = 1 + CHECKSUM + DELIMITER;
-
-    /** The CRC-64 of Redis: the Jones polynomial, reflected. */
-    private static final long[] CRC_TABLE = LongStream.range(0, 256)
-            .map(crc -> {
-                for (int bit = 0; bit < 8; bit++) {
-                    crc = (crc >>> 1) ^ ((crc & 1) == 0 ? 0 : 0x95ac9329ac4bc9b5L);
-                }
-                return crc;
-            })
-            .toArray();
 
     private RdbFile() {}
 
@@ -39,9 +21,9 @@ final class RdbFile {
      * What a complete read of a file has found.
      *
      * @param checksum identifies the content
-     * @param length number of bytes that belong to the snapshot; empty if the file does not end like one
+     * @param lengths see {@link RdbEnd#lengths}
      */
-    record Content(long checksum, OptionalLong length) {}
+    record Content(long checksum, List<Long> lengths) {}
 
     /** Returns the oldest server that can load the file, and rejects a file that is no RDB file. */
     static String readableBy(StoredFile file) throws IOException {
@@ -74,69 +56,69 @@ final class RdbFile {
 
     /** Copies the first {@code length} bytes. The last one is sent only after {@code check} has accepted the whole file. */
     static void copy(StoredFile file, long length, OutputStream to, Check check) throws IOException {
-        long body = Math.max(0, file.bytes() - TAIL);
+        long body = Math.max(0, file.bytes() - DELIMITER);
         byte[] buffer = new byte[BUFFER];
         byte[] tail;
-        long crc = 0;
-        boolean endedEarly = false;
+        RdbEnd end = new RdbEnd();
+        Prefix prefix = new Prefix(to, length);
         try (InputStream in = file.opener().open()) {
             for (long left = body; left > 0; ) {
                 int count = in.read(buffer, 0, (int) Math.min(BUFFER, left));
                 if (count < 0) {
                     throw new IOException(file.label() + " ended before its " + file.bytes() + " bytes were read");
                 }
-                for (int i = 0; i < count; i++) {
-                    crc = crc(crc, buffer[i]);
-                    // Data followed by its checksum has the CRC 0, so concatenated files end with a valid checksum.
-                    endedEarly |= crc == 0;
-                }
-                to.write(buffer, 0, count);
+                end.add(buffer, 0, count);
+                prefix.add(buffer, count);
                 left -= count;
             }
-            tail = in.readNBytes(TAIL + 1);
+            tail = in.readNBytes(DELIMITER + 1);
         }
         if (body + tail.length != file.bytes()) {
             throw new IOException(file.label() + " no longer has " + file.bytes() + " bytes");
         }
-        OptionalLong end = endedEarly ? OptionalLong.empty() : end(file.bytes(), tail, crc);
-        check.accept(new Content(crc(crc, tail, Math.max(0, tail.length - CHECKSUM)), end));
-        to.write(tail, 0, (int) (length - body));
-        to.flush();
+        prefix.add(tail, tail.length);
+        check.accept(content(end, body, tail));
+        prefix.complete();
     }
 
-    private static OptionalLong end(long size, byte[] tail, long crcBeforeTail) {
-        if (endsAt(tail, tail.length, crcBeforeTail)) {
-            return OptionalLong.of(size);
+    private static Content content(RdbEnd end, long body, byte[] tail) {
+        boolean delimited = end.lengths().contains(body)
+                && new String(tail, StandardCharsets.ISO_8859_1).matches("[0-9a-f]{" + DELIMITER + "}");
+        // The CRC of a snapshot with its checksum is always 0, also if zeros follow, so it identifies nothing.
+        int data = Math.max(0, tail.length - RdbEnd.CHECKSUM);
+        end.add(tail, 0, data);
+        long checksum = end.crc();
+        end.add(tail, data, tail.length - data);
+        if (delimited) {
+            return new Content(checksum, List.of(body));
         }
-        return endsAt(tail, tail.length - DELIMITER, crcBeforeTail) && isDelimiter(tail)
-                ? OptionalLong.of(size - DELIMITER)
-                : OptionalLong.empty();
+        return new Content(checksum == 0 ? end.storedChecksum() : checksum, end.lengths());
     }
 
-    /** A server with {@code rdbchecksum no} writes zeros instead of the checksum. */
-    private static boolean endsAt(byte[] tail, int end, long crcBeforeTail) {
-        int data = end - CHECKSUM;
-        if (data < 1 || tail[data - 1] != END_OPCODE) {
-            return false;
+    /** Passes on the first bytes of a file, and holds the last of them back. */
+    private static final class Prefix {
+        private final OutputStream to;
+        private long left;
+        private byte last;
+
+        Prefix(OutputStream to, long length) {
+            this.to = to;
+            this.left = length;
         }
-        long stored = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getLong(data);
-        return stored == 0 || stored == crc(crcBeforeTail, tail, data);
-    }
 
-    private static boolean isDelimiter(byte[] tail) {
-        return new String(Arrays.copyOfRange(tail, tail.length - DELIMITER, tail.length), StandardCharsets.ISO_8859_1)
-                .matches("[0-9a-f]+");
-    }
-
-    private static long crc(long start, byte[] bytes, int length) {
-        long crc = start;
-        for (int i = 0; i < length; i++) {
-            crc = crc(crc, bytes[i]);
+        void add(byte[] bytes, int count) throws IOException {
+            if (left > count) {
+                to.write(bytes, 0, count);
+            } else if (left > 0) {
+                to.write(bytes, 0, (int) left - 1);
+                last = bytes[(int) left - 1];
+            }
+            left -= count;
         }
-        return crc;
-    }
 
-    private static long crc(long crc, byte next) {
-        return CRC_TABLE[(int) (crc ^ next) & 0xff] ^ (crc >>> 8);
+        void complete() throws IOException {
+            to.write(last);
+            to.flush();
+        }
     }
 }

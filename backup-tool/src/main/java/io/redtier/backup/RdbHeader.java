@@ -27,6 +27,12 @@ final class RdbHeader {
         }
     }
 
+    /** Returns the version of the format, or 0 if the file has no header. */
+    int version() {
+        Matcher format = FORMAT.matcher(head.toString(StandardCharsets.ISO_8859_1));
+        return format.find() ? Integer.parseInt(format.group(2)) : 0;
+    }
+
     /** {@return the oldest server that can load the file: where its format is not known, the one that wrote it} */
     String readableBy() {
         String text = head.toString(StandardCharsets.ISO_8859_1);

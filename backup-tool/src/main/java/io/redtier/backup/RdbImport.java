@@ -145,7 +145,8 @@ final class RdbImport {
         }
         try {
             RdbFile.copy(files.get(source.index()), shard.bytes(), out, content -> {
-                if (content.checksum() != source.checksum() || content.length().isEmpty()) {
+                if (content.checksum() != source.checksum()
+                        || !content.lengths().contains(shard.bytes())) {
                     throw changed;
                 }
             });

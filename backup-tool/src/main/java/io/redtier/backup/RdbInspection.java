@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /**
  * Has the Redis container of the restore pod load plain RDB files one after the other ({@code check-rdb.sh}), and collects what
@@ -26,7 +27,11 @@ final class RdbInspection implements SnapshotServer.Listener {
     /** Of the file that is being checked; null until a download is complete. */
     private RdbFile.Content content;
 
+    /** The lengths that the snapshot in that file can have, while the server tries the first of them. */
+    private List<Long> trials = List.of();
+
     private int downloads;
+    private SnapshotServer server;
 
     /**
      * A file that the server has loaded.
@@ -44,11 +49,26 @@ final class RdbInspection implements SnapshotServer.Listener {
     }
 
     /** Returns when all files are loaded; throws a {@code CompletionException} with the first problem. */
-    List<Loaded> await(SnapshotServer server) {
-        server.offer(files.stream()
-                .map(file -> new Shard(file.name(), null, file.bytes(), null, file.bytes(), 0, 0))
-                .toList());
+    List<Loaded> await(SnapshotServer listening) {
+        synchronized (this) {
+            server = listening;
+            offer(List.of());
+        }
         return result.join();
+    }
+
+    /** Offers the files in full, except for the current one if there are lengths to try. */
+    private void offer(List<Long> lengths) {
+        trials = lengths;
+        content = null;
+        downloads = 0;
+        server.offer(IntStream.range(0, files.size())
+                .mapToObj(index -> {
+                    StoredFile file = files.get(index);
+                    long length = index == loaded.size() && !lengths.isEmpty() ? lengths.get(0) : file.bytes();
+                    return new Shard(file.name(), null, length, null, file.bytes(), 0, 0);
+                })
+                .toList());
     }
 
     void send(int index, Shard shard, OutputStream out) throws IOException {
@@ -83,6 +103,8 @@ final class RdbInspection implements SnapshotServer.Listener {
             String all = String.join(" ", arguments);
             if (command.equals("CHECKED") && all.matches("\\d{1,18} \\d{1,18} \\d{1,18} (none|[0-9a-f]{4096})")) {
                 checked(index, arguments);
+            } else if (command.equals("UNLOADABLE") && trials.size() > 1 && LoadFailure.isTruncated(all)) {
+                offer(trials.subList(1, trials.size()));
             } else if (command.equals("UNLOADABLE") && all.matches("(?s)\\d{1,3} .*")) {
                 failed(LoadFailure.explain(
                         files.get(index).label(),
@@ -102,9 +124,12 @@ final class RdbInspection implements SnapshotServer.Listener {
         BitSet slots = sharded ? SlotLayout.parse(report.get(3)) : new BitSet();
         Optional<Loaded> overlapping =
                 loaded.stream().filter(other -> other.slots().intersects(slots)).findFirst();
-        if (content.length().isEmpty()) {
+        if (content.lengths().isEmpty()) {
             failed(file + " has more data after its snapshot, which Redis would ignore; use one file for each snapshot,"
                     + " as the server wrote it");
+        } else if (content.lengths().size() > 1 && trials.isEmpty()) {
+            // As the base of an append-only file, a snapshot must have its exact length: the shortest that Redis loads.
+            offer(content.lengths());
         } else if (sharded && keys != Long.parseLong(report.get(1))) {
             failed(LoadFailure.otherDatabases(file));
         } else if (overlapping.isPresent()) {
@@ -114,13 +139,12 @@ final class RdbInspection implements SnapshotServer.Listener {
         } else {
             loaded.add(new Loaded(
                     index,
-                    content.length().getAsLong(),
+                    (trials.isEmpty() ? content.lengths() : trials).get(0),
                     content.checksum(),
                     keys,
                     Long.parseLong(report.get(2)),
                     slots));
-            content = null;
-            downloads = 0;
+            offer(List.of());
             if (loaded.size() == files.size()) {
                 result.complete(List.copyOf(loaded));
             }

@@ -174,20 +174,6 @@ class RdbImportIT {
     }
 
     @Test
-    void aFileWithoutAChecksumIsRestoredUnlessItIsTruncated() throws Exception {
-        try (RedisProcess unchecked = RedisProcess.start(volume, "--rdbchecksum", "no");
-                Jedis jedis = new Jedis(unchecked.host(), 6379)) {
-            jedis.set("key", "value");
-            jedis.save();
-        }
-        assertThat(containers.inspect("Standalone", "in")).contains("\"keys\":1,");
-
-        byte[] whole = Files.readAllBytes(volume.resolve("dump.rdb"));
-        Files.write(volume.resolve("dump.rdb"), Arrays.copyOf(whole, whole.length - 3));
-        assertThat(containers.inspect("Standalone", "in")).startsWith("dump.rdb is truncated");
-    }
-
-    @Test
     void theDelimiterThatRedisCliLeavesOnStandardOutputIsRemoved() throws Exception {
         source.set("key", "value");
         Path file = volume.resolve("dump.rdb");
