@@ -11,6 +11,9 @@ final class ResyncRisk {
     /** The memory that a server reports for its data includes buffers of about this size. */
     static final long NOISE_BYTES = 256 << 10;
 
+    /** It also includes statistics for each command that clients have used, which a restart frees. */
+    private static final long STATISTICS_BYTES = 4 << 20;
+
     /** An asynchronous failover may lose this much of the replication stream, or a tenth of the data if that is more. */
     private static final long FAILOVER_BYTES = 64 << 10;
 
@@ -82,7 +85,7 @@ final class ResyncRisk {
                 && source.lifetime().loadedAof()
                 && copy.aofBytes() > 0
                 && source.lifetime().aofBytes() >= copy.aofBytes()
-                && Math.abs(source.dataBytes() - copy.bytes()) <= copy.bytes() / 4 + NOISE_BYTES
+                && Math.abs(source.dataBytes() - copy.bytes()) <= copy.bytes() / 4 + STATISTICS_BYTES
                 && Math.abs(source.keys() - copy.keys()) <= copy.keys() / 4 + 1;
     }
 
