@@ -24,6 +24,7 @@ public final class Main {
     }
 
     private static final String CHUNKS = "io.netty.allocator.maxOrder";
+    private static final String DISABLED_PROXY_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
 
     private Main() {}
 
@@ -31,6 +32,10 @@ public final class Main {
         // Buffers are taken from the system 256 KiB at a time, not 4 MiB, since the container is small.
         if (System.getProperty(CHUNKS) == null) {
             System.setProperty(CHUNKS, "5");
+        }
+        // Java would otherwise not send the credentials in HTTPS_PROXY to the proxy.
+        if (System.getProperty(DISABLED_PROXY_SCHEMES) == null) {
+            System.setProperty(DISABLED_PROXY_SCHEMES, "");
         }
         if (arguments.length > 0 && arguments[0].equals("gateway")) {
             start(() -> Gateway.start(System.getenv())::close);

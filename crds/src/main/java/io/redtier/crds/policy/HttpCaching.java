@@ -51,7 +51,17 @@ public class HttpCaching {
             "Which responses are cached. OriginHeaders: only responses that the app marks as cacheable with public, "
                     + "s-maxage, max-age or Expires. Anonymous: also unmarked responses, if the request has no cookie or other "
                     + "credentials. All: also unmarked responses for any client, so each page must be identical for all users; "
-                    + "responses to requests with an Authorization header are cached only if the app allows it. Default: "
-                    + "Anonymous.")
+                    + "responses to requests with Authorization, or with a header that a RateLimitPolicy of the workload declares as a "
+                    + "token or secret, are cached only if the app allows it. Default: Anonymous.")
     private CacheMode cacheMode;
+
+    @JsonPropertyDescription(
+            "Request headers that identify a user, for example X-User-Id. Like a request with a cookie, a request with "
+                    + "one of these headers is not anonymous. The headers of common authentication proxies and gateways "
+                    + "need not be listed. Changing the list discards the cached responses. Default: none.")
+    @Size(min = 1, max = 32)
+    @ValidationRule(
+            value = "self.all(h, h.matches('^[A-Za-z0-9!#$%&+.^_|~-]+$'))",
+            message = "use complete header names without wildcards, for example X-User-Id")
+    private List<@Size(min = 1, max = 64) String> identityHeaders;
 }

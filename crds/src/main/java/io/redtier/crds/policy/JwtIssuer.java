@@ -27,7 +27,9 @@ public class JwtIssuer {
     @Size(min = 1, max = 512)
     private String issuer;
 
-    @JsonPropertyDescription("The values that identify your API. The claim aud must contain one of them.")
+    @JsonPropertyDescription(
+            "The values that identify your API. The claim aud must contain one of them. If a token has "
+                    + "no aud, its claim client_id must be one of them.")
     @Required
     @Size(min = 1, max = 16)
     private List<@Size(min = 1, max = 512) String> audiences;

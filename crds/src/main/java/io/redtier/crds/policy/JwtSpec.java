@@ -27,7 +27,7 @@ public class JwtSpec {
     private List<JwtIssuer> issuers;
 
     @JsonPropertyDescription(
-            "The request header that carries the token, with or without the scheme Bearer. Default: Authorization.")
+            "The request header that carries the token, with or without the scheme Bearer or DPoP. Default: Authorization.")
     @Pattern("^[A-Za-z0-9!#$%&*+.^_|~-]+$")
     @Size(min = 1, max = 64)
     @Default("Authorization")

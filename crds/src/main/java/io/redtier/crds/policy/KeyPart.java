@@ -58,6 +58,7 @@ public class KeyPart {
     private String name;
 
     @JsonPropertyDescription("Set to true if the value is a credential, such as an API key. Redis keys, top keys and "
-            + "logs then contain only its SHA-256 hash. Changing this field starts new counters. Default: false.")
+            + "logs then contain only its SHA-256 hash, and the sidecar's response cache treats a secret header like "
+            + "Authorization. Changing this field starts new counters. Default: false.")
     private Boolean secret;
 }

@@ -100,6 +100,7 @@ final class SidecarContainer {
             environment.add(
                     new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null));
         }
+        environment.addAll(ProxyEnvironment.of(settings));
         return environment;
     }
 

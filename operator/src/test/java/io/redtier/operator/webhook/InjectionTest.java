@@ -276,6 +276,28 @@ class InjectionTest {
                 .isNull();
     }
 
+    @Test
+    void onlyTheSidecarGetsTheProxySettings() {
+        InjectionSettings settings = new SmallRyeConfigBuilder()
+                .withMapping(InjectionSettings.class)
+                .withDefaultValue("redtier.injection.https-proxy", "http://proxy:3128")
+                .withDefaultValue("redtier.injection.no-proxy", "corp.example,10.0.0.0/8")
+                .build()
+                .getConfigMapping(InjectionSettings.class);
+
+        Pod pod = inject(
+                        "true",
+                        "",
+                        "containers: [{name: hello, image: hello, ports: [{name: http, containerPort: 8080}]}]",
+                        settings)
+                .pod();
+
+        assertThat(environment(pod.getSpec().getInitContainers().get(0)))
+                .containsEntry("HTTPS_PROXY", "http://proxy:3128")
+                .containsEntry("NO_PROXY", "corp.example,10.0.0.0/8");
+        assertThat(environment(pod.getSpec().getContainers().get(0))).doesNotContainKey("HTTPS_PROXY");
+    }
+
     private static Injection inject(String label, String annotations, String spec) {
         return inject(label, annotations, spec, SETTINGS);
     }

@@ -123,8 +123,9 @@ final class QuotaCommand extends ClusterCommand {
         }
         List<String> written = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
+            boolean header = key.get(i).path("from").asText().equals("Header");
             written.add(SubjectUsage.part(
-                    parts.get(i),
+                    header ? SubjectUsage.headerValue(key.get(i).path("name").asText(), parts.get(i)) : parts.get(i),
                     key.get(i).path("from").asText().equals("ClientIp"),
                     key.get(i).path("secret").asBoolean()));
         }

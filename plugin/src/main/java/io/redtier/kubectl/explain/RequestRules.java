@@ -119,8 +119,7 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
         if (mode == CacheMode.OriginHeaders) {
             return " if the app marks the response as cacheable";
         }
-        return preview.identifying().isEmpty()
-                        || mode == CacheMode.All && !preview.identifying().contains("authorization")
+        return preview.identifying().isEmpty() || mode == CacheMode.All && !preview.authorized()
                 ? " unless the app forbids it"
                 : " only if the app marks the response as shared, because of the header "
                         + String.join(", ", preview.identifying());

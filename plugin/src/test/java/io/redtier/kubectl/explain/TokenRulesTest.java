@@ -17,7 +17,12 @@ class TokenRulesTest {
             {"schemaVersion": 1, "generation": 1,
              "workload": {"namespace": "shop", "kind": "Deployment", "name": "api"},
              "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["shop:6379"]}},
-             "limits": {"user": {"cluster": "shop/shop", "policy": "shop/api", "keyPrefix": "rl:",
+             "caches": {"pages": {"cluster": "shop/shop", "policy": "shop/pages", "keyPrefix": "shop:", "ttl": "5m",
+               "http": {"paths": ["/**"], "cacheMode": "All"}}},
+             "limits": {"keys": {"cluster": "shop/shop", "policy": "shop/api", "keyPrefix": "keys:",
+               "algorithm": "FixedWindow", "rate": {"limit": 5, "window": "1m"}, "when": {"paths": ["/orders"]},
+               "key": [{"from": "Header", "name": "Shop-Key", "secret": true}]},
+              "user": {"cluster": "shop/shop", "policy": "shop/api", "keyPrefix": "rl:",
                "algorithm": "FixedWindow", "rate": {"limit": 5, "window": "1m"},
                "key": [{"from": "Claim", "name": "sub"}, {"from": "Query", "name": "key", "secret": true}],
                "jwt": {"onInvalidToken": "Reject",
@@ -40,6 +45,16 @@ class TokenRulesTest {
 
         assertThat(rules.tokens().get(0).result()).isEqualTo("the token is meant for another audience");
         assertThat(rules.limits().get(0).rate()).contains("status 401");
+    }
+
+    @Test
+    void saysThatASecretHeaderKeepsAResponsePrivateInEveryCacheMode() {
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap().add("Shop-Key", "abc");
+
+        assertThat(RequestRules.of(DOCUMENT, HttpMethod.GET, "/", headers, "192.0.2.1")
+                        .cache()
+                        .effect())
+                .endsWith("only if the app marks the response as shared, because of the header shop-key");
     }
 
     private static RequestRules rules(String audience) {

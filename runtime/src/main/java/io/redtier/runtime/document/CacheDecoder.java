@@ -202,15 +202,20 @@ final class CacheDecoder {
             node.error("paths", "is empty; list at least one path, such as [\"/api/products/*\"]");
         }
         LimitDecoder.checkPaths(node, paths);
-        List<String> vary = node.texts("vary");
-        for (int i = 0; i < vary.size(); i++) {
-            if (!HEADER.matcher(vary.get(i)).matches()) {
+        List<String> vary = headerNames(node, "vary", "Accept-Language");
+        CacheMode mode = node.has("cacheMode") ? node.constant("cacheMode", CacheMode.class, null) : null;
+        return new HttpCaching(methods, paths, vary, mode, headerNames(node, "identityHeaders", "X-User-Id"));
+    }
+
+    private static List<String> headerNames(DocumentNode node, String field, String example) {
+        List<String> names = node.texts(field);
+        for (int i = 0; i < names.size(); i++) {
+            if (!HEADER.matcher(names.get(i)).matches()) {
                 node.error(
-                        "vary[" + i + "]",
-                        '"' + vary.get(i) + "\" is not a valid header name; use a name such as \"Accept-Language\"");
+                        field + "[" + i + "]",
+                        '"' + names.get(i) + "\" is not a valid header name; use a name such as \"" + example + '"');
             }
         }
-        CacheMode mode = node.has("cacheMode") ? node.constant("cacheMode", CacheMode.class, null) : null;
-        return new HttpCaching(methods, paths, vary, mode);
+        return names;
     }
 }

@@ -30,9 +30,12 @@ public final class Features {
     /** A limit charges the cost that responses report. */
     public static final String RESPONSE_COST = "responseCost";
 
+    /** A cache of responses lists identity headers. */
+    public static final String IDENTITY_HEADERS = "identityHeaders";
+
     /** The features that this version implements. */
     public static final Set<String> SUPPORTED =
-            Set.of(TAGS, JWT, SECRET_KEYS, PLANS, CALENDAR, CONCURRENCY, RESPONSE_COST);
+            Set.of(TAGS, JWT, SECRET_KEYS, PLANS, CALENDAR, CONCURRENCY, RESPONSE_COST, IDENTITY_HEADERS);
 
     private Features() {}
 
@@ -62,6 +65,13 @@ public final class Features {
 
     /** Returns the features that a cache uses. An instance that lacks one of them uses the cache without it. */
     public static SortedSet<String> of(CacheEntry cache) {
-        return new TreeSet<>(cache.hasTags() ? Set.of(TAGS) : Set.of());
+        SortedSet<String> used = new TreeSet<>();
+        if (cache.hasTags()) {
+            used.add(TAGS);
+        }
+        if (cache.http() != null && !cache.http().identityHeaders().isEmpty()) {
+            used.add(IDENTITY_HEADERS);
+        }
+        return used;
     }
 }

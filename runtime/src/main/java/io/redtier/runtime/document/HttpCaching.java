@@ -11,16 +11,24 @@ import java.util.List;
  * @param vary      request headers whose values responses differ by, besides those that the responses name themselves
  * @param cacheMode which responses are cached where the app does not say whom they are for; null: the policy does not
  *                  say, which means {@link CacheMode#Anonymous}
+ * @param identityHeaders further request headers that identify a user, so that a request with one is not anonymous
  */
 public record HttpCaching(
         List<String> methods,
         List<String> paths,
         List<String> vary,
-        @JsonInclude(JsonInclude.Include.NON_NULL) CacheMode cacheMode) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) CacheMode cacheMode,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> identityHeaders) {
     public HttpCaching {
         methods = List.copyOf(methods);
         paths = List.copyOf(paths);
         vary = List.copyOf(vary);
+        identityHeaders = List.copyOf(identityHeaders);
+    }
+
+    /** Creates the settings without further identity headers. */
+    public HttpCaching(List<String> methods, List<String> paths, List<String> vary, CacheMode cacheMode) {
+        this(methods, paths, vary, cacheMode, List.of());
     }
 
     /** The policy does not say which responses are cached. */
@@ -34,7 +42,7 @@ public record HttpCaching(
         OriginHeaders,
         /** Those to requests without cookies and other credentials. */
         Anonymous,
-        /** All, as if cookies changed nothing; but for answers to requests with {@code Authorization}. */
+        /** All, as if cookies changed nothing; but for answers to requests with {@code Authorization}, a token or a secret. */
         All
     }
 

@@ -38,6 +38,11 @@ record Claims(JsonNode json) {
         return json.path("iss").isTextual() ? json.get("iss").textValue() : "";
     }
 
+    /** Returns whom the token is for. The access tokens of Amazon Cognito have {@code client_id} instead of {@code aud}. */
+    List<String> audiences() {
+        return values(json.has("aud") ? "aud" : "client_id");
+    }
+
     /** Returns the values of those claims that the token has. */
     Map<String, List<String>> select(Set<String> names) {
         Map<String, List<String>> selected = new HashMap<>();

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 public final class Identities implements AutoCloseable {
     static final int MAX_TOKEN_LENGTH = 16 * 1024;
 
-    private static final String BEARER = "Bearer ";
+    private static final List<String> SCHEMES = List.of("Bearer", "DPoP");
 
     private final Supplier<PolicyDocument> documents;
     private final MeterRegistry meters;
@@ -219,9 +219,15 @@ public final class Identities implements AutoCloseable {
     }
 
     static String token(String header) {
-        return header.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? header.substring(BEARER.length()).strip()
-                : header;
+        for (String scheme : SCHEMES) {
+            int end = scheme.length();
+            if (header.length() > end
+                    && Character.isWhitespace(header.charAt(end))
+                    && header.regionMatches(true, 0, scheme, 0, end)) {
+                return header.substring(end).strip();
+            }
+        }
+        return header;
     }
 
     private void count(TokenResult result) {

@@ -1,5 +1,6 @@
 package io.redtier.runtime.identity;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.jwk.Use;
+import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
 /**
@@ -40,18 +42,39 @@ record PublicKeys(Map<String, PublicJsonWebKey> byText) {
     }
 
     /**
-     * Returns the keys that may have signed a token.
+     * How a token names its key. Each component is null if the token lacks it.
      *
-     * @param keyId the token's {@code kid}; null if it has none
+     * @param id     {@code kid}
+     * @param sha1   {@code x5t}
+     * @param sha256 {@code x5t#S256}
      */
-    List<Map.Entry<String, PublicJsonWebKey>> candidates(String keyId, String keyType, String algorithm) {
+    record Reference(String id, String sha1, String sha256) {
+        static Reference of(JsonWebSignature token) {
+            return new Reference(
+                    token.getKeyIdHeaderValue(),
+                    token.getX509CertSha1ThumbprintHeaderValue(),
+                    token.getX509CertSha256ThumbprintHeaderValue());
+        }
+
+        /** A key without a thumbprint gets the thumbprint of its certificate, and some issuers publish it as the ID. */
+        boolean names(PublicJsonWebKey key) {
+            return id != null && id.equals(key.getKeyId())
+                    || sha1 != null
+                            && (sha1.equals(key.getX509CertificateSha1Thumbprint(true)) || sha1.equals(key.getKeyId()))
+                    || sha256 != null && sha256.equals(key.getX509CertificateSha256Thumbprint(true));
+        }
+    }
+
+    /** Returns the keys that may have signed a token, beginning with the keys that the token names. */
+    List<Map.Entry<String, PublicJsonWebKey>> candidates(Reference reference, String keyType, String algorithm) {
         return byText.entrySet().stream()
                 .filter(entry -> {
                     PublicJsonWebKey key = entry.getValue();
-                    return (keyId == null || key.getKeyId() == null || keyId.equals(key.getKeyId()))
+                    return (reference.id() == null || key.getKeyId() == null || reference.names(key))
                             && keyType.equals(key.getKeyType())
                             && (key.getAlgorithm() == null || algorithm.equals(key.getAlgorithm()));
                 })
+                .sorted(Comparator.comparing(entry -> !reference.names(entry.getValue())))
                 .limit(MAX_CANDIDATES)
                 .toList();
     }

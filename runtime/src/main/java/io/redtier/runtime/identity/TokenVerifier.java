@@ -73,7 +73,7 @@ final class TokenVerifier {
         if (issuer == null) {
             return TokenResult.UNKNOWN_ISSUER;
         }
-        if (Collections.disjoint(issuer.entry().audiences(), claims.values("aud"))) {
+        if (Collections.disjoint(issuer.entry().audiences(), claims.audiences())) {
             return TokenResult.WRONG_AUDIENCE;
         }
         if (Verification.isExpired(claims.seconds("exp"), now)) {
@@ -91,7 +91,7 @@ final class TokenVerifier {
             return Verification.failed(TokenResult.KEYS_UNAVAILABLE);
         }
         List<Map.Entry<String, PublicJsonWebKey>> candidates = keys.candidates(
-                signature.getKeyIdHeaderValue(), signature.getKeyType(), signature.getAlgorithmHeaderValue());
+                PublicKeys.Reference.of(signature), signature.getKeyType(), signature.getAlgorithmHeaderValue());
         for (Map.Entry<String, PublicJsonWebKey> key : candidates) {
             if (isSignedBy(signature, key.getValue())) {
                 Identity identity =

@@ -46,6 +46,11 @@ public final class SubjectUsage {
         return value.matches("sha256:[0-9a-f]{32}") ? value : SecretValues.hash(counted);
     }
 
+    /** Returns the value of a header as limits count it: a credential has the usual spelling of its scheme. */
+    public static String headerValue(String header, String value) {
+        return CredentialSpelling.usual(header, value);
+    }
+
     /** Returns the Redis key that holds the usage. Deleting the key resets the usage. */
     public String key() {
         return call.limit().key(call.subject());

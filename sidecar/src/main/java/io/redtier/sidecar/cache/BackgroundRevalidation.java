@@ -4,6 +4,7 @@ import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
 import io.redtier.sidecar.http.Forwarding;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -108,11 +109,30 @@ final class BackgroundRevalidation {
                     // The request's own timeout ends with the head of the response, whose body may stall.
                     long timer = cacheContext.vertx().setTimer(lease, late -> request.reset());
                     return request.send()
+                            .recover(failure -> afterFailure(cacheRequest, cacheMatch, failure))
                             .compose(response ->
                                     store(request, response, requestTime, cacheRequest, cacheMatch, fillLease))
                             .onComplete(end -> cacheContext.vertx().cancelTimer(timer));
                 })
                 .recover(failure -> release(fillLease).compose(released -> Future.failedFuture(failure)));
+    }
+
+    /** A response with too large headers replaces the stored one, and may have invalidated tags. */
+    private Future<HttpClientResponse> afterFailure(
+            CacheRequest cacheRequest, CacheMatch cacheMatch, Throwable failure) {
+        if (!UnreadableResponseException.isTooLarge(failure)) {
+            return Future.failedFuture(failure);
+        }
+        LOG.warn(
+                "cannot revalidate the response of {}: {}",
+                cacheRequest.target().path(),
+                UnreadableResponseException.of(failure).getMessage());
+        TagInvalidation invalidation = cacheRules.tagInvalidation();
+        return cacheContext
+                .runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch))
+                .transform(deleted -> invalidation == null
+                        ? Future.failedFuture(failure)
+                        : invalidation.purge().afterFailure(HttpMethod.GET, failure));
     }
 
     private Future<Void> store(

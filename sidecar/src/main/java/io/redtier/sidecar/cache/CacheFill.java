@@ -3,6 +3,7 @@ package io.redtier.sidecar.cache;
 import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
@@ -72,7 +73,7 @@ final class CacheFill implements CacheInterceptor {
 
     @Override
     public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {
-        if (!mayServeStale()) {
+        if (!mayServeStale() || UnreadableResponseException.isTooLarge(failure)) {
             end(CollapsedLoad.Result.RETRY);
             return Future.failedFuture(failure);
         }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.ProxyContext;
+import io.vertx.httpproxy.ProxyResponse;
 import java.util.Set;
 
 /**
@@ -15,6 +16,12 @@ import java.util.Set;
 record CacheInvalidation(
         HttpServerRequest request, CacheRequest cacheRequest, CacheRules cacheRules, CacheContext cacheContext)
         implements CacheInterceptor {
+    /** An unreadable response may have named any path. */
+    @Override
+    public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {
+        return cacheRules.untaggedResponses().afterFailure(request.method(), failure);
+    }
+
     @Override
     public Future<Void> onResponse(ProxyContext context) {
         MultiMap headers = context.response().headers();

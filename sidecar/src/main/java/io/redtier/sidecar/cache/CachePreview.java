@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * @param policy      its entry in the document
  * @param effect      {@link Effect}
  * @param identifying names of its headers that tell whose it is, in lower case
+ * @param authorized  whether one of these headers is {@code Authorization}, or is declared as a token or a secret
  */
-public record CachePreview(String cache, CacheEntry policy, Effect effect, List<String> identifying) {
+public record CachePreview(
+        String cache, CacheEntry policy, Effect effect, List<String> identifying, boolean authorized) {
     /** What the cache does. */
     public enum Effect {
         /** Answers it, if it has the response. */
@@ -58,10 +60,14 @@ public record CachePreview(String cache, CacheEntry policy, Effect effect, List<
                     rule.name(),
                     rule.policy(),
                     effect,
-                    Stream.concat(
-                                    credentials.authorized() ? Stream.of("authorization") : Stream.of(),
-                                    credentials.others().stream())
-                            .toList());
+                    Stream.of(
+                                    credentials.authorized() ? List.of("authorization") : List.<String>of(),
+                                    credentials.secrets(),
+                                    credentials.others())
+                            .flatMap(List::stream)
+                            .distinct()
+                            .toList(),
+                    credentials.authorized() || !credentials.secrets().isEmpty());
         });
     }
 }

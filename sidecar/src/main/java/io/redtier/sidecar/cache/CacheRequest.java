@@ -61,11 +61,16 @@ public record CacheRequest(
         return new CacheRequest(
                 cacheRule,
                 path,
-                ResponseKeys.base(target.authority, target.path, target.query, headers),
+                ResponseKeys.base(
+                        cacheRule.credentialHeaders().keyPrefix(),
+                        target.authority,
+                        target.path,
+                        target.query,
+                        headers),
                 target,
                 headers,
                 RequestCacheControl.of(headers),
-                Credentials.of(headers, cacheRule.vary()));
+                cacheRule.credentialHeaders().find(headers));
     }
 
     /** Why a stored response may not answer it, see {@link SharedResponseRules}; empty if it may. */
@@ -76,7 +81,7 @@ public record CacheRequest(
 
     /** Whether a response is not cached for its sender since the app does not say that it is for others, too. */
     boolean isWithheld(String refusal) {
-        return credentials.others().contains(refusal);
+        return credentials.others().contains(refusal) && !credentials.secrets().contains(refusal);
     }
 
     /** Whether it may change something. */
@@ -98,7 +103,8 @@ public record CacheRequest(
 
     /** The base key of its path without the query. */
     String baseKeyWithoutQuery() {
-        return ResponseKeys.base(target.authority, target.path, null, headers);
+        return ResponseKeys.base(
+                cacheRule.credentialHeaders().keyPrefix(), target.authority, target.path, null, headers);
     }
 
     Kind kind(HttpServerRequest request) {

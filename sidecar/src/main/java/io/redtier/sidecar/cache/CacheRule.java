@@ -6,6 +6,7 @@ import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.limit.PathPattern;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -15,6 +16,7 @@ import java.util.TreeSet;
  * @param policy its entry there
  * @param paths  whose responses it caches
  * @param vary   names of the request headers that are part of each cache key, in lower case and sorted
+ * @param credentialHeaders finds the credentials of requests
  * @param steps  the cache itself
  */
 public record CacheRule(
@@ -22,8 +24,11 @@ public record CacheRule(
         CacheEntry policy,
         List<PathPattern> paths,
         List<String> vary,
+        CredentialHeaders credentialHeaders,
         CacheSteps<ResponseCacheEntry> steps) {
-    public static CacheRule of(String name, CacheEntry policy, CacheSteps<ResponseCacheEntry> steps) {
+    /** @param secrets see {@link IdentityHeaders#secrets} */
+    public static CacheRule of(
+            String name, CacheEntry policy, Set<String> secrets, CacheSteps<ResponseCacheEntry> steps) {
         TreeSet<String> vary = new TreeSet<>();
         policy.http().vary().forEach(header -> vary.add(header.toLowerCase(Locale.ROOT)));
         return new CacheRule(
@@ -31,6 +36,7 @@ public record CacheRule(
                 policy,
                 policy.http().paths().stream().map(PathPattern::of).toList(),
                 List.copyOf(vary),
+                new CredentialHeaders(secrets, policy.http().identityHeaders(), List.copyOf(vary)),
                 steps);
     }
 

@@ -8,14 +8,18 @@ import io.redtier.runtime.limit.PathPattern;
 import io.redtier.sidecar.http.Requests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The cache rules of the policy document in force. Thread-safe. */
 public final class CacheRules {
     private PolicyDocument document;
     private Function<String, CacheSteps<ResponseCacheEntry>> caches;
     private volatile List<CacheRule> rules = List.of();
-    private TagInvalidation connectedInvalidation;
+    private Redtier connected;
+    private volatile CachePurge untaggedResponses;
     private volatile TagInvalidation tagInvalidation;
     private volatile boolean hidesTagsElsewhere;
 
@@ -29,7 +33,7 @@ public final class CacheRules {
 
     /** Sets where the caches come from; the document may have come before. */
     public synchronized void connect(Redtier redtier) {
-        connectedInvalidation = new TagInvalidation(redtier::invalidateTagsAsync);
+        connected = redtier;
         connect((String name) -> redtier.cacheSteps(name, ResponseCacheEntry.class));
     }
 
@@ -41,9 +45,10 @@ public final class CacheRules {
     private void rebuild() {
         List<CacheRule> found = new ArrayList<>();
         if (document != null && caches != null) {
+            Set<String> secrets = IdentityHeaders.secrets(document.limits().values());
             document.caches().forEach((name, policy) -> {
                 if (policy.http() != null) {
-                    found.add(CacheRule.of(name, policy, caches.apply(name)));
+                    found.add(CacheRule.of(name, policy, secrets, caches.apply(name)));
                 }
             });
         }
@@ -53,8 +58,28 @@ public final class CacheRules {
         hidesTagsElsewhere = hasTags
                 && document.caches().values().stream()
                         .anyMatch(cache -> (cache.http() != null || cache.suspended()) && CacheRule.hidesTags(cache));
-        tagInvalidation = hasTags ? connectedInvalidation : null;
+        tagInvalidation = hasTags && connected != null
+                ? new TagInvalidation(connected::invalidateTagsAsync, purge(CacheEntry::hasTags))
+                : null;
+        untaggedResponses = purge(cache -> cache.http() != null && !cache.hasTags());
         rules = List.copyOf(found);
+    }
+
+    private CachePurge purge(Predicate<CacheEntry> selected) {
+        Redtier redtier = connected;
+        List<String> names = document == null || redtier == null
+                ? List.of()
+                : document.caches().entrySet().stream()
+                        .filter(cache -> selected.test(cache.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return new CachePurge(names, name -> redtier.asyncCache(name, ResponseCacheEntry.class)
+                .invalidateAll());
+    }
+
+    /** Returns the purge of the response caches that {@link #tagInvalidation} does not cover. */
+    CachePurge untaggedResponses() {
+        return untaggedResponses;
     }
 
     /** Returns what carries out the app's invalidation header; null if no cache has tags, so that all headers pass. */

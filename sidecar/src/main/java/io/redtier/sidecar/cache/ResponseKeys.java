@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 public final class ResponseKeys {
     private static final int MAX_PLAIN_LENGTH = 300;
+    private static final int RULE_DIGITS = 8;
     private static final List<CharSequence> PROXY_HEADERS = Stream.of(
                     "X-Forwarded-Proto",
                     "X-Forwarded-Host",
@@ -46,15 +47,24 @@ public final class ResponseKeys {
     /**
      * The key without the values of the headers by which responses vary.
      *
+     * @param prefix    see {@link #prefix}
      * @param authority of the request
      * @param path      as it was sent
      * @param query     as it was sent, or null
      */
-    public static String base(String authority, String path, String query, MultiMap headers) {
+    public static String base(String prefix, String authority, String path, String query, MultiMap headers) {
         String host = authority.toLowerCase(Locale.ROOT);
-        String url = bounded(query == null ? host + path : host + path + '?' + query);
+        String url = bounded(query == null ? prefix + host + path : prefix + host + path + '?' + query);
         String proxies = proxies(headers);
         return proxies.isEmpty() ? url : url + '#' + hash(proxies);
+    }
+
+    /**
+     * Returns the prefix for the responses that are stored under a rule. Keys of versions before 1.0.0 begin with a host
+     * in lower case, so no request can give them this prefix.
+     */
+    static String prefix(String rule) {
+        return "R" + hash(rule).substring(0, RULE_DIGITS) + ':';
     }
 
     /** The key of a response that varies by these headers. */
@@ -70,7 +80,7 @@ public final class ResponseKeys {
         return base + "#v" + hash(values.toString());
     }
 
-    /** The key of a {@link PathVersion}. */
+    /** The key of a {@link PathVersion}. It has no prefix, so that an invalidation reaches the responses of all rules. */
     static String ofPathVersion(String path) {
         return ofBoundedPath(bounded(path));
     }

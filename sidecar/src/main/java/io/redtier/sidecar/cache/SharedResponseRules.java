@@ -37,8 +37,15 @@ final class SharedResponseRules {
             boolean marked,
             List<String> vary,
             CacheMode mode) {
-        if (credentials.authorized() && !cacheControl.shared()) {
-            return "authorization";
+        if (!cacheControl.shared()) {
+            if (credentials.authorized()) {
+                return "authorization";
+            }
+            for (String name : credentials.secrets()) {
+                if (!vary.contains(name)) {
+                    return name;
+                }
+            }
         }
         if (mode == CacheMode.All || marked) {
             return "";

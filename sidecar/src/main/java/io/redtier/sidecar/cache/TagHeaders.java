@@ -19,10 +19,11 @@ final class TagHeaders {
 
     private TagHeaders() {}
 
-    /** Returns the tags of a response, valid or not. */
+    /** Returns the tags of a response, valid or not, but at most one more than a stored response can have. */
     static Set<String> tags(MultiMap headers) {
-        Set<String> tags = parse(headers.getAll(CACHE_TAG));
-        tags.addAll(parse(headers.getAll(SURROGATE_KEY)));
+        Set<String> tags = new LinkedHashSet<>();
+        parse(headers.getAll(CACHE_TAG), tags, TagNames.MAX_PER_VALUE + 1);
+        parse(headers.getAll(SURROGATE_KEY), tags, TagNames.MAX_PER_VALUE + 1);
         return tags;
     }
 
@@ -33,9 +34,10 @@ final class TagHeaders {
                 && tags.stream().allMatch(tag -> TagNames.problem(tag).isEmpty());
     }
 
-    /** Removes the invalidation header from a response, and returns its tags, valid or not. */
-    static Set<String> takeInvalidated(MultiMap headers) {
-        Set<String> tags = parse(headers.getAll(INVALIDATE));
+    /** Removes the invalidation header from a response, and returns up to {@code max} of its tags, valid or not. */
+    static Set<String> takeInvalidated(MultiMap headers, int max) {
+        Set<String> tags = new LinkedHashSet<>();
+        parse(headers.getAll(INVALIDATE), tags, max);
         headers.remove(INVALIDATE);
         return tags;
     }
@@ -54,13 +56,16 @@ final class TagHeaders {
         headers.remove(INVALIDATE);
     }
 
-    private static Set<String> parse(List<String> values) {
-        Set<String> tags = new LinkedHashSet<>();
+    /** Stops at {@code max} tags, because a large header of short tags would take far more memory as a set. */
+    private static void parse(List<String> values, Set<String> tags, int max) {
         for (String value : values) {
             // The HTTP decoder gives one character for each byte.
             String text = new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-            SEPARATORS.splitAsStream(text).filter(tag -> !tag.isEmpty()).forEach(tags::add);
+            SEPARATORS
+                    .splitAsStream(text)
+                    .filter(tag -> !tag.isEmpty())
+                    .takeWhile(tag -> tags.size() < max)
+                    .forEach(tags::add);
         }
-        return tags;
     }
 }

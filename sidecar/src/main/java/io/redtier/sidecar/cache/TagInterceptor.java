@@ -18,7 +18,9 @@ record TagInterceptor(ProxyInterceptor cache, TagInvalidation invalidation, bool
         implements ProxyInterceptor {
     @Override
     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
-        return cache.handleProxyRequest(context);
+        return cache.handleProxyRequest(context)
+                .recover(failure ->
+                        invalidation.purge().afterFailure(context.request().getMethod(), failure));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -16,18 +17,27 @@ import org.slf4j.LoggerFactory;
  * Invalidates the tags that a response of the app names. For event loops.
  *
  * @param invalidate invalidates tags in all caches of the workload
+ * @param purge      purges all caches with tags
  */
-record TagInvalidation(Function<Collection<String>, CompletionStage<Boolean>> invalidate) {
+record TagInvalidation(Function<Collection<String>, CompletionStage<Boolean>> invalidate, CachePurge purge) {
     private static final Logger LOG = LoggerFactory.getLogger(TagInvalidation.class);
+
+    /** The capacity of the log of invalidated tags. With more tags, all values with tags would be loaded again anyway. */
+    private static final int MAX_TAGS = 50_000;
 
     /** Removes the invalidation header and carries it out. Never fails, because the app has already made its change. */
     Future<Void> apply(MultiMap responseHeaders) {
         if (!responseHeaders.contains(TagHeaders.INVALIDATE)) {
             return Future.succeededFuture();
         }
+        Set<String> named = TagHeaders.takeInvalidated(responseHeaders, MAX_TAGS + 1);
+        if (named.size() > MAX_TAGS) {
+            return purge.run("the app's " + TagHeaders.INVALIDATE + " header has more than " + MAX_TAGS
+                    + " tags; use one tag for a group of items");
+        }
         List<String> tags = new ArrayList<>();
         String problem = null;
-        for (String tag : TagHeaders.takeInvalidated(responseHeaders)) {
+        for (String tag : named) {
             String found = TagNames.problem(tag).orElse(null);
             if (found == null) {
                 tags.add(tag);

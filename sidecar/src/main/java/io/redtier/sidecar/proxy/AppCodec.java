@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpRequestEncoder;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
@@ -35,6 +36,9 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
 
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int FIRST_FINAL = 200;
+
+    /** A decoder keeps a buffer as large as the longest line it has read, so its connection is closed after a larger head. */
+    private static final int MAX_REUSED_HEAD = 64 * 1024;
 
     /** What is read there is not wanted. */
     private static final ByteBuffer ANYTHING = ByteBuffer.allocateDirect(1);
@@ -135,6 +139,9 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
         /** Whether what came is no answer, so that nothing more is wanted of it. */
         private boolean refused;
 
+        /** The size of the current response's head so far. */
+        private int headBytes;
+
         ResponseDecoder(HttpDecoderConfig config) {
             super(config);
         }
@@ -155,7 +162,12 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
                 in.skipBytes(in.readableBytes());
                 return;
             }
+            int unread = in.readableBytes();
+            boolean readsHead = response == null;
             super.decode(context, in, out);
+            if (readsHead) {
+                headBytes += unread - in.readableBytes();
+            }
             if (out.isEmpty()) {
                 return;
             }
@@ -192,6 +204,8 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
                     || status == SWITCHING_PROTOCOLS && !askedForUpgrade
                     || !takeOffCoding(head.headers())) {
                 refused = true;
+                context.fireExceptionCaught(UnreadableResponseException.ofDecoder(
+                        head.decoderResult().cause()));
                 ChannelFuture unused = context.close();
                 return false;
             }
@@ -228,11 +242,14 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
             if (in.isReadable()) {
                 drop(in);
                 close(response);
+            } else if (headBytes > MAX_REUSED_HEAD) {
+                close(response);
             } else if (askedForHead) {
                 // Many apps answer as to a GET, and write the body by itself: it may come any moment.
                 close(response);
             }
             awaitsResponse = false;
+            headBytes = 0;
             response = null;
             onInterim = null;
         }

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -72,7 +73,7 @@ final class AppConnections {
                         .setHttp2MaxSize(MAX_HTTP2_CONNECTIONS)
                         .setCleanerPeriod((int) CLEANER_PERIOD.toMillis()))
                 .withConnectHandler(connection -> {
-                    AppCodec.install(connection, 2 * ProxyVerticle.MAX_HEAD, reuse::suspend);
+                    AppCodec.install(connection, UnreadableResponseException.MAX_HEADER_BYTES, reuse::suspend);
                     onOpen.handle(connection);
                 })
                 .build();
@@ -86,6 +87,7 @@ final class AppConnections {
             options.setProtocolVersion(HttpVersion.HTTP_2)
                     .setHttp2ClearTextUpgrade(false)
                     .setHttp2ConnectionWindowSize(ProxyVerticle.HTTP2_WINDOW);
+            options.getInitialSettings().setMaxHeaderListSize(UnreadableResponseException.MAX_HEADER_BYTES);
         }
         return options;
     }

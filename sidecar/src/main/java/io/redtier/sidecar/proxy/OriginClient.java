@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.sidecar.http.Forwarding;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClient;
@@ -24,12 +25,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to the app, as the last interceptor. An app may close a connection just when it is reused, so what can be
  * retried is, on a new connection, and what can't gets none that was idle for long. For one event loop.
  */
 final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
+    private static final Logger LOG = LoggerFactory.getLogger(OriginClient.class);
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(1);
+
     private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
     /** Shorter than the 2 s after which gunicorn closes a connection, and the 5 s of others. */
     private static final Duration LONG_IDLE = Duration.ofSeconds(1);
@@ -40,6 +46,8 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     private final AppConnections connections;
     private final RequestOptions toTheApp;
     private final ResponseStreaming streaming;
+    private String lastWarning;
+    private long lastWarned;
 
     OriginClient(AppConnections connections, ResponseStreaming streaming) {
         this.connections = connections;
@@ -115,18 +123,36 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         }
         return context.sendRequest().recover(failure -> {
             if (!wasClosed(failure) || !isRetryable(clientRequest)) {
-                return Future.failedFuture(failure);
+                return failed(clientRequest, failure);
             }
             context.set(RETRY, true);
             // Has been read to its end, which was its beginning.
             context.request().setBody(null);
-            return context.sendRequest();
+            return context.sendRequest().recover(again -> failed(clientRequest, again));
         });
+    }
+
+    private Future<ProxyResponse> failed(HttpServerRequest clientRequest, Throwable failure) {
+        UnreadableResponseException unreadable = UnreadableResponseException.of(failure);
+        if (unreadable != null
+                && (!unreadable.getMessage().equals(lastWarning)
+                        || System.nanoTime() - lastWarned > WARNING_INTERVAL.toNanos())) {
+            lastWarning = unreadable.getMessage();
+            lastWarned = System.nanoTime();
+            LOG.warn(
+                    "cannot read the app's response to {} {}: {}",
+                    clientRequest.method(),
+                    clientRequest.path(),
+                    lastWarning);
+        }
+        return Future.failedFuture(failure);
     }
 
     private static boolean wasClosed(Throwable failure) {
         return failure instanceof HttpClosedException
-                || failure instanceof IOException && !(failure instanceof ConnectException);
+                || failure instanceof IOException
+                        && !(failure instanceof ConnectException)
+                        && !UnreadableResponseException.isTooLarge(failure);
     }
 
     private static boolean isRetryable(HttpServerRequest clientRequest) {

@@ -14,6 +14,7 @@ import io.vertx.core.streams.ReadStream;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The memory budget of bodies holds, however large and many responses are, and however slow their clients. */
@@ -148,7 +149,7 @@ class BodiesInMemoryTest {
                     case "find" -> new CacheSteps.Found<>(response, Lookup.Source.HIT, false);
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
-        CacheRule cacheRule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), steps);
+        CacheRule cacheRule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), steps);
         CacheRequest.Target target = new CacheRequest.Target("hello", "/a", null);
         return new CacheRequest(
                 cacheRule, "/a", "hello/a", target, none, RequestCacheControl.of(none), Credentials.NONE);

@@ -68,8 +68,8 @@ class HostileHeadersTest {
     void differentRequestsHaveDifferentCacheKeys(@ForAll("texts") String one, @ForAll("texts") String other) {
         MultiMap none = MultiMap.caseInsensitiveMultiMap();
         if (!one.equals(other)) {
-            assertThat(ResponseKeys.base("host", "/" + one, null, none))
-                    .isNotEqualTo(ResponseKeys.base("host", "/" + other, null, none));
+            assertThat(ResponseKeys.base("R0:", "host", "/" + one, null, none))
+                    .isNotEqualTo(ResponseKeys.base("R0:", "host", "/" + other, null, none));
         }
         // No header holds a line break.
         String first = one.replace("\n", "").strip();
@@ -96,7 +96,8 @@ class HostileHeadersTest {
     void headersOfProxiesArePartOfTheCacheKey(String header) {
         MultiMap none = MultiMap.caseInsensitiveMultiMap();
         MultiMap said = MultiMap.caseInsensitiveMultiMap().add(header, "evil");
-        assertThat(ResponseKeys.base("host", "/", null, said)).isNotEqualTo(ResponseKeys.base("host", "/", null, none));
+        assertThat(ResponseKeys.base("R0:", "host", "/", null, said))
+                .isNotEqualTo(ResponseKeys.base("R0:", "host", "/", null, none));
     }
 
     @ParameterizedTest
@@ -112,14 +113,16 @@ class HostileHeadersTest {
     void forwardedIsPartOfTheCacheKeyHoweverAnAppReadsIt(String value) {
         MultiMap none = MultiMap.caseInsensitiveMultiMap();
         MultiMap said = MultiMap.caseInsensitiveMultiMap().add("Forwarded", value);
-        assertThat(ResponseKeys.base("host", "/", null, said)).isNotEqualTo(ResponseKeys.base("host", "/", null, none));
+        assertThat(ResponseKeys.base("R0:", "host", "/", null, said))
+                .isNotEqualTo(ResponseKeys.base("R0:", "host", "/", null, none));
     }
 
     @Test
     void theClientAddressIsNoPartOfTheCacheKey() {
         MultiMap one = MultiMap.caseInsensitiveMultiMap().add("Forwarded", "for=1.1.1.1;proto=https, for=\"[::1]:80\"");
         MultiMap other = MultiMap.caseInsensitiveMultiMap().add("Forwarded", "for=2.2.2.2;proto=https, for=10.0.0.1");
-        assertThat(ResponseKeys.base("host", "/", null, one)).isEqualTo(ResponseKeys.base("host", "/", null, other));
+        assertThat(ResponseKeys.base("R0:", "host", "/", null, one))
+                .isEqualTo(ResponseKeys.base("R0:", "host", "/", null, other));
     }
 
     private static MultiMap headers(String a, String b) {
@@ -164,7 +167,7 @@ class HostileHeadersTest {
 
     private static String key(String path, String query, MultiMap headers) {
         return ResponseKeys.of(
-                ResponseKeys.base("Host", path, query, headers), List.of("cache-control", "vary"), headers);
+                ResponseKeys.base("R0:", "Host", path, query, headers), List.of("cache-control", "vary"), headers);
     }
 
     private static ResponseCacheControl cacheControl(MultiMap headers) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class PathVersionsTest {
     private final Map<String, ResponseCacheEntry> stored = new HashMap<>();
     private final List<PathVersions.Known> expiring = new ArrayList<>();
-    private final CacheRule rule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), steps());
+    private final CacheRule rule =
+            CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), steps());
     private long millis;
     private final PathVersions versions = new PathVersions(() -> TimeUnit.MILLISECONDS.toNanos(millis));
     private boolean available = true;

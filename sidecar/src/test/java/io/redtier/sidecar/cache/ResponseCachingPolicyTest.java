@@ -73,7 +73,11 @@ public class ResponseCachingPolicyTest {
             """)
     void followsCacheControl(int status, String control, boolean authorized, String expected) {
         Decision decision = ResponseCachingPolicy.decide(
-                status, headers("Cache-Control", control), new Credentials(authorized, List.of()), POLICY, NOW);
+                status,
+                headers("Cache-Control", control),
+                new Credentials(authorized, List.of(), List.of()),
+                POLICY,
+                NOW);
         ResponseCacheControl cacheControl = decision.cacheControl();
         assertThat(
                         cacheControl == null
@@ -127,7 +131,7 @@ public class ResponseCachingPolicyTest {
             """)
     void aResponseThatIsStaleOnArrivalIsNotStored(String control, String age, String refusal) {
         MultiMap headers = headers("Cache-Control", control, "Age", age);
-        assertThat(ResponseCachingPolicy.decide(200, headers, new Credentials(false, List.of()), POLICY, NOW)
+        assertThat(ResponseCachingPolicy.decide(200, headers, new Credentials(false, List.of(), List.of()), POLICY, NOW)
                         .refusal())
                 .isEqualTo(refusal == null ? "" : refusal);
     }

@@ -12,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What an event loop may answer with by itself: responses in memory whose path is known not to have changed. */
@@ -42,7 +43,7 @@ class ResponsesInMemoryTest {
                         default -> throw new UnsupportedOperationException(method.getName());
                     };
                 });
-        CacheRule cacheRule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), steps);
+        CacheRule cacheRule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), steps);
         CacheRequest.Target target = new CacheRequest.Target("hello", "/a", null);
         return new CacheRequest(
                 cacheRule, "/a", "hello/a", target, NONE, RequestCacheControl.of(NONE), Credentials.NONE);

@@ -34,10 +34,14 @@ class SharedResponseRulesTest {
         return headers;
     }
 
+    private static Credentials credentials(MultiMap headers, List<String> vary) {
+        return new CredentialHeaders(List.of("x-token"), List.of("X-Tenant"), vary).find(headers);
+    }
+
     /** What becomes of the answer to a request: stored, or why not. */
     private static String stored(String request, String answer, CacheMode mode) {
         ResponseCachingPolicy.Decision decision = ResponseCachingPolicy.decide(
-                200, headers(answer), Credentials.of(headers(request), List.of()), policy(mode), NOW);
+                200, headers(answer), credentials(headers(request), List.of()), policy(mode), NOW);
         return decision.cacheControl() == null ? decision.refusal() : "stored";
     }
 
@@ -62,6 +66,18 @@ class SharedResponseRulesTest {
             Cookie: a          | Vary: Accept                           | unmarked      | cookie        | stored
             X-API-Key: a       | X-Any: b                               | unmarked      | x-api-key     | stored
             X-Forwarded-User: a| X-Any: b                               | unmarked      | x-forwarded-user | stored
+            X-Amzn-Oidc-Data: a| X-Any: b                               | unmarked      | x-amzn-oidc-data | stored
+            x-TENANT: a        | X-Any: b                               | unmarked      | x-tenant      | stored
+            X-Tenant: a        | Cache-Control: max-age=60              | stored        | stored        | stored
+            X-Tenants: a       | X-Any: b                               | unmarked      | stored        | stored
+            X-Forwarded-For: a | X-Any: b                               | unmarked      | stored        | stored
+            X-Token: a         | X-Any: b                               | x-token       | x-token       | x-token
+            X-Token: a         | Cache-Control: max-age=60              | x-token       | x-token       | x-token
+            X-Token: a         | Cache-Control: must-revalidate         | unmarked      | stored        | stored
+            X-Token: a         | Cache-Control: s-maxage=60             | stored        | stored        | stored
+            X-Token: a         | Cache-Control: public                  | stored        | stored        | stored
+            X-Token: a         | Vary: X-Token                          | unmarked      | stored        | stored
+            X-Token: a; TE: b  | Vary: TE                               | x-token       | x-token       | x-token
             Authorization: a   | X-Any: b                               | authorization | authorization | authorization
             Authorization: a   | Cache-Control: max-age=60              | authorization | authorization | authorization
             Authorization: a   | Cache-Control: must-revalidate         | unmarked      | stored        | stored
@@ -85,14 +101,14 @@ class SharedResponseRulesTest {
     @Test
     void headersOfThePolicysVaryAreNoCredentials() {
         Credentials credentials =
-                Credentials.of(headers("Cookie: a; Authorization: b"), List.of("authorization", "cookie"));
+                credentials(headers("Cookie: a; Authorization: b"), List.of("authorization", "cookie"));
         assertThat(credentials).isEqualTo(Credentials.NONE);
-        assertThat(Credentials.of(headers("Cookie: a; Authorization: b"), List.of("authorization")))
-                .isEqualTo(new Credentials(false, List.of("cookie")));
+        assertThat(credentials(headers("Cookie: a; Authorization: b"), List.of("authorization")))
+                .isEqualTo(new Credentials(false, List.of(), List.of("cookie")));
     }
 
     private static String refusal(String request, CachedResponse stored, CacheMode mode) {
-        return SharedResponseRules.refusal(Credentials.of(headers(request), List.of()), stored, mode);
+        return SharedResponseRules.refusal(credentials(headers(request), List.of()), stored, mode);
     }
 
     private static CachedResponse stored(String answer, CacheMode mode) {

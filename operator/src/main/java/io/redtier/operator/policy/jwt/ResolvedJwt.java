@@ -11,6 +11,8 @@ import io.redtier.crds.policy.JwtSpec;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.UseConsent;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -30,7 +32,8 @@ public record ResolvedJwt(JsonNode json, List<String> errors) {
     private static final Set<String> KEY_TYPES = Set.of("RSA", "EC", "OKP");
 
     /** Only these members are copied, so a private key never reaches the policy document. */
-    private static final List<String> PUBLIC_MEMBERS = List.of("kty", "kid", "use", "alg", "n", "e", "crv", "x", "y");
+    private static final List<String> PUBLIC_MEMBERS =
+            List.of("kty", "kid", "use", "alg", "n", "e", "crv", "x", "y", "x5t", "x5t#S256");
 
     /** @param secrets finds a Secret with the opt-in label by name, in the policy's namespace; null if there is none */
     public static ResolvedJwt of(RateLimitPolicy policy, Function<String, Secret> secrets) {
@@ -105,8 +108,27 @@ public record ResolvedJwt(JsonNode json, List<String> errors) {
                 PUBLIC_MEMBERS.stream()
                         .filter(member -> key.path(member).isTextual())
                         .forEach(member -> copy.set(member, key.get(member)));
+                addThumbprint(copy, "x5t", "SHA-1", key);
+                addThumbprint(copy, "x5t#S256", "SHA-256", key);
             }
         }
         return set;
+    }
+
+    /** Tokens may name a key by the thumbprint of its certificate, which is too large to copy. */
+    private static void addThumbprint(ObjectNode copy, String member, String algorithm, JsonNode key) {
+        JsonNode certificate = key.path("x5c").path(0);
+        if (copy.has(member) || !certificate.isTextual()) {
+            return;
+        }
+        try {
+            byte[] digest = MessageDigest.getInstance(algorithm)
+                    .digest(Base64.getMimeDecoder().decode(certificate.textValue()));
+            copy.put(member, Base64.getUrlEncoder().withoutPadding().encodeToString(digest));
+        } catch (IllegalArgumentException e) {
+            // The key remains usable without a thumbprint.
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not provide " + algorithm, e);
+        }
     }
 }

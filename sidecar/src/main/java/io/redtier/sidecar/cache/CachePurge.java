@@ -1,0 +1,52 @@
+package io.redtier.sidecar.cache;
+
+import io.redtier.sidecar.http.UnreadableResponseException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Purges whole caches if the sidecar cannot tell which of their values a response has invalidated. For event loops.
+ *
+ * @param caches        names of the caches
+ * @param invalidateAll purges the cache with a name
+ */
+record CachePurge(List<String> caches, Function<String, CompletionStage<Boolean>> invalidateAll) {
+    private static final Logger LOG = LoggerFactory.getLogger(CachePurge.class);
+
+    /** Purges the caches if a failed request may have lost an invalidation. Then passes the failure on. */
+    <T> Future<T> afterFailure(HttpMethod method, Throwable failure) {
+        UnreadableResponseException unreadable = UnreadableResponseException.of(failure);
+        if (unreadable == null || !CacheRequest.isUnsafe(method) && !UnreadableResponseException.isTooLarge(failure)) {
+            return Future.failedFuture(failure);
+        }
+        return run("an invalidation may have been lost: " + unreadable.getMessage())
+                .transform(done -> Future.failedFuture(failure));
+    }
+
+    /** Purges the caches. Never fails, because the app has already made its change. */
+    Future<Void> run(String reason) {
+        if (caches.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        LOG.warn("purging the caches {} because {}", caches, reason);
+        return Future.join(caches.stream().map(this::purge).toList()).mapEmpty();
+    }
+
+    private Future<Boolean> purge(String cache) {
+        return Future.fromCompletionStage(invalidateAll.apply(cache), Vertx.currentContext())
+                .otherwise(false)
+                .onSuccess(purged -> {
+                    if (!purged) {
+                        LOG.warn(
+                                "could not purge the cache \"{}\", so outdated values may be served; run kubectl redtier purge when Redis is available",
+                                cache);
+                    }
+                });
+    }
+}
