@@ -46,7 +46,7 @@ public final class WithheldResponses {
         return Optional.of(StatusCondition.isTrue(
                 RESPONSES_NOT_CACHED,
                 NOT_MARKED,
-                "responses to requests with cookies or identity headers are not cached. If all users may share them, send"
+                "responses to requests with cookies are not cached. If all users may share them, send"
                         + " Cache-Control: public from the app, or set All in " + String.join(" and ", fields)
                         + "; if not, set Anonymous"));
     }
