@@ -55,4 +55,4 @@ spec:
       calendar: {period: Month, timeZone: Europe/Berlin}
       rate: {limit: 10}
       key: [{from: Claim, name: sub}]
-      when: {paths: [/report]}
+      when: {methods: [GET], paths: [/report, "/projects/*/report"]}

@@ -149,26 +149,32 @@ for step = 1, 2 * limits do
       end
       free = limit - used - ceil(before * first / window)
     elseif kind == 'D' then
-      local following
+      local begins, following
       for at = 51, #argument - 23, 8 do
         local start, finish, later = read('>ddd', argument, at)
         if start <= now and now < finish then
-          stamp, following = finish, later
+          begins, stamp, following = start, finish, later
           break
         end
       end
       if state then
         local count, last = read('>dd', state)
-        if last > now and count > 0 then
+        -- After a change of the time zone, a count belongs to the period whose end is nearest to the stored end.
+        -- Every midnight is on a quarter of an hour, unlike a provisional end.
+        local other = stamp > 0 and last ~= stamp and last % 900000 == 0
+        if last > now and count > 0 and not (other and last - begins < stamp - last) then
           used, lives = count, last - now
-          if stamp == 0 or last == following then
-            -- The clock stepped back into the previous period, or the caller's periods do not include this time.
+          if stamp == 0 or other and following - last < last - stamp then
+            -- The count is that of the next period, as after the clock has stepped back. Or the caller's periods do not
+            -- include this time.
+            stamp = last
+          elseif other and last < stamp and window <= 86400000 then
+            -- A day is never extended, because much of its count may be from before the last midnight of the new zone.
             stamp = last
           elseif last ~= stamp then
-            -- The time zone changed. The count is kept.
             changed = counts
           end
-          if counted == last then
+          if counted and counted > now and math.abs(counted - last) <= window / 2 then
             used, changed = max(0, used - cost), true
           end
         end

@@ -75,7 +75,8 @@ elseif state and kind == 'C' then
   call('SETRANGE', counter, '0', write('>ddd', count + tokens, number, before))
 elseif state then
   local count, last = read('>dd', state)
-  if counted == last then
+  -- A change of the time zone moves the end of a calendar period.
+  if counted == last or kind == 'D' and counted > now and math.abs(counted - last) <= window / 2 then
     count = max(0, count - unused)
   end
   if last > now and count > 0 then

@@ -1,16 +1,29 @@
--- Issues or redeems the tickets of one request. A ticket tells an app that a gateway has counted the request for a limit.
--- KEYS one ticket per limit
--- ARGV 1 the lifetime in ms to issue the tickets, or 0 to redeem them; then the subject for each ticket
--- Reply one character per ticket: 1 issued, or redeemed for that subject | 0 otherwise
-local results = {}
-for i = 1, #KEYS do
-  results[i] = '1'
-  if ARGV[1] ~= '0' then
-    redis.call('SET', KEYS[i], ARGV[i + 1], 'PX', ARGV[1])
-  elseif redis.call('GET', KEYS[i]) == ARGV[i + 1] then
-    redis.call('DEL', KEYS[i])
+-- Issues, redeems or revokes the tickets of one request. A ticket tells an app that a gateway has counted the request for a
+-- limit. Its receipt tells the app how to refund that count.
+-- KEYS two per limit: the ticket and the receipt
+-- ARGV[1] the lifetime in ms to issue the tickets, 0 to redeem them, or -1 to redeem them whatever their subject
+-- ARGV then two per limit: the subject, and the receipt to issue, which may be empty
+-- Reply one string per limit: "1" issued, or "1" and the receipt if redeemed | "2" for another subject | "0" no ticket
+-- A receipt is returned only with its ticket: version 0.3.0 deletes the ticket alone, and may have served the request.
+local mode, results = ARGV[1], {}
+for i = 1, #KEYS, 2 do
+  local result = '1'
+  if mode ~= '0' and mode ~= '-1' then
+    redis.call('SET', KEYS[i], ARGV[i + 1], 'PX', mode)
+    if ARGV[i + 2] ~= '' then
+      redis.call('SET', KEYS[i + 1], ARGV[i + 2], 'PX', mode)
+    end
   else
-    results[i] = '0'
+    local subject = redis.call('GET', KEYS[i])
+    if not subject then
+      result = '0'
+    elseif mode == '0' and subject ~= ARGV[i + 1] then
+      result = '2'
+    else
+      result = '1' .. (redis.call('GET', KEYS[i + 1]) or '')
+      redis.call('DEL', KEYS[i], KEYS[i + 1])
+    end
   end
+  results[#results + 1] = result
 end
-return table.concat(results)
+return results

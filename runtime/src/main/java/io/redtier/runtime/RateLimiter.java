@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Decides about requests by the limits of the policy document, looked up at each call. Thread-safe. One decision is one
@@ -85,6 +87,16 @@ public interface RateLimiter {
      */
     default List<String> issueTickets(List<Decision> decisions) {
         return Collections.nCopies(decisions.size(), "");
+    }
+
+    /**
+     * Refunds what a gateway has counted for a request that the caller rejects without a check. A check that rejects a
+     * request does this itself. Does not block, and has no effect without a valid {@link #TICKET_HEADER}.
+     *
+     * @return completes when Redis has the refund, or is unavailable
+     */
+    default CompletionStage<Void> refundTicket(RequestAttributes request) {
+        return CompletableFuture.completedFuture(null);
     }
 
     /**

@@ -22,6 +22,7 @@ public final class RequestAttributes {
 
     private final String method;
     private final String path;
+    private final String rawPath;
     private final String clientIp;
     private final String principal;
     private final Map<String, String> headers;
@@ -35,6 +36,7 @@ public final class RequestAttributes {
     private RequestAttributes(Builder builder) {
         this.method = builder.method;
         this.path = builder.path;
+        this.rawPath = builder.rawPath;
         this.clientIp = builder.clientIp;
         this.principal = builder.principal;
         this.headers = builder.headers.isEmpty() ? Map.of() : Map.copyOf(builder.headers);
@@ -49,6 +51,7 @@ public final class RequestAttributes {
     private RequestAttributes(RequestAttributes original, Predicate<LimitEntry> limits) {
         this.method = original.method;
         this.path = original.path;
+        this.rawPath = original.rawPath;
         this.clientIp = original.clientIp;
         this.principal = original.principal;
         this.headers = original.headers;
@@ -73,6 +76,11 @@ public final class RequestAttributes {
     /** Decoded path without query. */
     public String path() {
         return path;
+    }
+
+    /** Returns the path as the client sent it, without the query. */
+    public String rawPath() {
+        return rawPath;
     }
 
     /** Address of the client. */
@@ -121,6 +129,7 @@ public final class RequestAttributes {
     public static final class Builder {
         private String method = "";
         private String path = "";
+        private String rawPath = "";
         private String clientIp = "";
         private String principal = "";
         private final Map<String, String> headers = new TreeMap<>();
@@ -142,6 +151,15 @@ public final class RequestAttributes {
         /** Decoded path without query. */
         public Builder path(String value) {
             path = text(value);
+            return this;
+        }
+
+        /**
+         * Sets the path as the client sent it: not decoded, not normalized, and without the query. A limit then also
+         * applies if any common router would read this path as one of the limit's paths.
+         */
+        public Builder rawPath(String value) {
+            rawPath = text(value);
             return this;
         }
 

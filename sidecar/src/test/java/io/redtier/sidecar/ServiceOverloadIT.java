@@ -40,6 +40,7 @@ class ServiceOverloadIT {
                 .limit("shadow", "per-ip", "{'mode':'Shadow'}")
                 .route("/queue", "queue")
                 .limit("queue", "slow", "{'algorithm':'LeakyBucket','rate':{'limit':1,'window':'1h','queueSize':50}}")
+                .limit("queue", "quota", "{'rate':{'limit':6,'window':'1h'}}")
                 .route("/spread", "spread")
                 .limit(
                         "spread",
@@ -102,7 +103,10 @@ class ServiceOverloadIT {
         List<RawClient> queued = open(4, client, "/queue");
         await().atMost(PATIENCE).until(() -> allowedChecks() == allowed + 4);
 
-        assertThat(world.check(client, "/queue").body()).contains("overloaded");
+        // Without a refund, the first rejection would use up the quota.
+        for (int i = 0; i < 2; i++) {
+            assertThat(world.check(client, "/queue").body()).contains("overloaded");
+        }
         assertThat(world.check(client, "/api").statusCode()).isEqualTo(200);
 
         for (RawClient check : queued) {

@@ -36,6 +36,23 @@ class InMemoryTicketsTest {
     }
 
     @Test
+    void aRefundedTicketReturnsItsCountOnce() {
+        try (InMemoryRedtier kit = InMemoryRedtier.start(SERVICE)) {
+            RateLimiter limiter = kit.redtier().limiter();
+            List<String> tickets = limiter.issueTickets(limiter.checkAll(List.of(request(""), request(""))));
+            kit.apply(WORKLOAD);
+
+            for (int i = 0; i < 2; i++) {
+                limiter.refundTicket(request(tickets.get(0)))
+                        .toCompletableFuture()
+                        .join();
+            }
+
+            assertThat(limiter.peek(request("")).limits().get(0).remaining()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void aTicketIsValidOnceAndForOneMinute() {
         try (InMemoryRedtier kit = InMemoryRedtier.start(SERVICE)) {
             RateLimiter limiter = kit.redtier().limiter();

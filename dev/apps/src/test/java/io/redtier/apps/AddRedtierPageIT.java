@@ -33,12 +33,7 @@ class AddRedtierPageIT {
     @BeforeAll
     static void read() throws IOException {
         page = Page.read(Path.of("..", "..", "docs", "add-redtier.md"));
-        LocalRepository made = new LocalRepository(repository);
-        made.add("redtier-runtime", "runtime");
-        made.add("redtier-spring-boot-starter", "spring-boot-starter");
-        made.add("redtier-testkit", "testkit");
-        made.add("redtier-quarkus", "quarkus/runtime");
-        made.add("redtier-quarkus-deployment", "quarkus/deployment");
+        new LocalRepository(repository).addLibraries();
     }
 
     private PageApp app(String section) throws IOException {

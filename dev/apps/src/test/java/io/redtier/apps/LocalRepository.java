@@ -13,6 +13,15 @@ record LocalRepository(Path folder) {
 
     static final String VERSION = "0.3.0-SNAPSHOT";
 
+    /** Adds the libraries that the apps of docs/add-redtier.md need. */
+    void addLibraries() throws IOException {
+        add("redtier-runtime", "runtime");
+        add("redtier-spring-boot-starter", "spring-boot-starter");
+        add("redtier-testkit", "testkit");
+        add("redtier-quarkus", "quarkus/runtime");
+        add("redtier-quarkus-deployment", "quarkus/deployment");
+    }
+
     /** @param module its folder in this project */
     void add(String artifact, String module) throws IOException {
         Path target = folder.resolve(Path.of("io", "redtier", artifact, VERSION));

@@ -28,6 +28,13 @@ class RequestRulesTest {
     }
 
     @Test
+    void aLimitAppliesIfARouterKeepsTheDotSegments() {
+        assertThat(rules(HttpMethod.POST, "/api/orders/../../other").limits())
+                .extracting(Limit::name)
+                .containsExactly("per-user");
+    }
+
+    @Test
     void theCacheAnswersForgetsOrLeavesItToTheApp() {
         assertThat(effect(HttpMethod.GET, "/api/products/7"))
                 .isEqualTo("caches the response for 5m unless the app forbids it");

@@ -47,10 +47,8 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
         return operations.run(
                 () -> {
                     ActivePolicy active = limiter.active();
-                    return matching(active, request)
-                            .thenCompose(
-                                    calls -> GatewayTickets.redeemAsync(operations.calls(), active, request, calls))
-                            .thenCompose(calls -> check(active, calls));
+                    return matching(active, request).thenCompose(calls -> limiter.tickets()
+                            .checkAsync(active, request, calls, open -> check(active, open)));
                 },
                 this::release);
     }

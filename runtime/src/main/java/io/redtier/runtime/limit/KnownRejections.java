@@ -169,7 +169,7 @@ final class KnownRejections {
                 continue;
             }
             for (LimitCall call : calls) {
-                if (call.limit().name().equals(answer.name())) {
+                if (call.limit().name().equals(answer.name()) && call.subject().equals(answer.subject())) {
                     answered.add(call);
                     answers.add(answer);
                 }

@@ -49,20 +49,27 @@ final class LimitIndex {
 
     /** Candidates in order; each must still be matched. */
     Collection<PreparedLimit> candidates(RequestAttributes request, RequestPath path) {
-        if (all.size() <= FEW) {
+        if (all.size() <= FEW || path.matchesAll()) {
             return all;
         }
         Map<Integer, PreparedLimit> found = new TreeMap<>();
+        root.collect(request, found);
+        collectAlong(path.segments(), request, found);
+        for (int i = 0; i < path.others().size(); i++) {
+            collectAlong(path.others().get(i), request, found);
+        }
+        return found.values();
+    }
+
+    private void collectAlong(List<String> segments, RequestAttributes request, Map<Integer, PreparedLimit> found) {
         Node node = root;
-        node.collect(request, found);
-        for (String segment : path.segments()) {
+        for (String segment : segments) {
             node = node.next.get(segment);
             if (node == null) {
                 break;
             }
             node.collect(request, found);
         }
-        return found.values();
     }
 
     /** The limits whose paths begin with some names and go on with something else. */

@@ -90,7 +90,7 @@ final class LimitKey {
             LimitEntry limit, List<PathPattern> paths, RequestAttributes request, RequestPath asked) {
         LimitEntry.When when = limit.when();
         if (!request.selects(limit)
-                || !when.methods().isEmpty() && !when.methods().contains(request.method())
+                || !RequestMethods.matches(when.methods(), request)
                 || request.isPreflight() && !countsPreflights(limit)
                 || !when.headers().isEmpty() && !when.headers().stream().allMatch(header -> matches(header, request))
                 || !isFrom(when, request)) {
@@ -99,12 +99,8 @@ final class LimitKey {
         if (paths.isEmpty()) {
             return Optional.of(asked.text());
         }
-        for (int i = 0; i < paths.size(); i++) {
-            if (paths.get(i).matches(asked.segments())) {
-                return Optional.of(when.paths().get(i));
-            }
-        }
-        return Optional.empty();
+        int index = asked.firstMatch(paths);
+        return index < 0 ? Optional.empty() : Optional.of(when.paths().get(index));
     }
 
     private static boolean countsPreflights(LimitEntry limit) {

@@ -13,7 +13,7 @@ final class RequestMatcher {
     private RequestMatcher() {}
 
     /**
-     * Returns one call for each limit that applies.
+     * Returns one call for each limit that applies, or one for each of its subjects if the path is ambiguous.
      *
      * @param identities verifies the request's token for a limit; called only if the limit needs the token
      * @return null if {@code identities} returns null
@@ -36,10 +36,28 @@ final class RequestMatcher {
             if (TokenRequirement.rejects(limit.policy(), identity)) {
                 calls.add(limit.rejectToken(LimitKey.anonymous(request)));
             } else if (LimitKey.matches(limit.policy().when(), identity)) {
-                String subject = LimitKey.subject(limit.policy(), request, template.get(), identity);
-                calls.add(limit.call(subject, request, identity));
+                if (path.isAmbiguous() && !limit.paths().isEmpty()) {
+                    subjects(limit, request, path, identity)
+                            .forEach(subject -> calls.add(limit.call(subject, request, identity)));
+                } else {
+                    String subject = LimitKey.subject(limit.policy(), request, template.get(), identity);
+                    calls.add(limit.call(subject, request, identity));
+                }
             }
         }
         return calls;
+    }
+
+    /**
+     * With {@code PathTemplate} in the key, each reading may have another subject. All of them count the request, so that
+     * a client cannot choose its counter, or the rate of another subject's override.
+     */
+    private static List<String> subjects(
+            PreparedLimit limit, RequestAttributes request, RequestPath path, Identity identity) {
+        return path.firstMatches(limit.paths()).stream()
+                .mapToObj(limit.policy().when().paths()::get)
+                .map(template -> LimitKey.subject(limit.policy(), request, template, identity))
+                .distinct()
+                .toList();
     }
 }

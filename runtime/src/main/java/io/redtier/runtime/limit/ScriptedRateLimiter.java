@@ -21,6 +21,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Finds the limits that apply to a request, and has the {@link LimitDecider} decide them. Thread-safe. */
@@ -31,6 +33,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
     private final PreparedLimits prepared;
     private final DecisionMeters meters;
     private final LimitDecider decider;
+    private final GatewayTickets tickets;
     private final Identities identities;
     private final boolean takesPermits;
     /** For checks by name; null selects the default rate. */
@@ -57,6 +60,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         this.prepared = new PreparedLimits(CalendarPeriods.clockOf(time));
         this.meters = new DecisionMeters(meters, rejectedKeys);
         this.decider = new LimitDecider(policies, prepared, operations, meters, time, memory);
+        this.tickets = new GatewayTickets(prepared, operations.calls());
         this.identities = identities;
         this.takesPermits = false;
         this.plan = null;
@@ -68,6 +72,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         this.prepared = base.prepared;
         this.meters = base.meters;
         this.decider = base.decider;
+        this.tickets = base.tickets;
         this.identities = base.identities;
         this.takesPermits = takesPermits;
         this.plan = plan;
@@ -96,11 +101,18 @@ public final class ScriptedRateLimiter implements RateLimiter {
         return decider;
     }
 
+    GatewayTickets tickets() {
+        return tickets;
+    }
+
     @Override
     public Decision check(RequestAttributes request) {
         ActivePolicy active = policies.current();
-        List<LimitCall> calls = GatewayTickets.redeem(active, request, matching(active, request));
-        return meters.count(decider.check(active, calls));
+        List<LimitCall> calls = matching(active, request);
+        return calls.isEmpty() || RequestTickets.of(active, request) == null
+                ? meters.count(decider.check(active, calls))
+                : checkAll(active, List.of(request), new ArrayList<>(List.of(calls)), () -> {})
+                        .get(0);
     }
 
     @Override
@@ -126,7 +138,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         }
         InMemoryDecisions memory = decider.memory();
         long now = memory.now();
-        return !memory.isActive(now) || GatewayTickets.isClaimed(active, request, calls)
+        return !memory.isActive(now) || RequestTickets.of(active, request) != null
                 ? null
                 : memory.decide(calls, !GatewayTickets.isNeeded(active, calls), now);
     }
@@ -154,7 +166,16 @@ public final class ScriptedRateLimiter implements RateLimiter {
 
     @Override
     public List<String> issueTickets(List<Decision> decisions) {
-        return GatewayTickets.issue(policies.current(), decisions);
+        return tickets.issue(policies.current(), decisions);
+    }
+
+    @Override
+    public CompletionStage<Void> refundTicket(RequestAttributes request) {
+        return decider.operations().run(() -> {
+            ActivePolicy active = policies.current();
+            RequestTickets claimed = RequestTickets.of(active, request);
+            return claimed == null ? CompletableFuture.completedFuture(null) : tickets.refundAsync(active, claimed);
+        });
     }
 
     @Override
@@ -191,10 +212,11 @@ public final class ScriptedRateLimiter implements RateLimiter {
     private List<Decision> checkAll(
             ActivePolicy active, List<RequestAttributes> requests, List<List<LimitCall>> matched, Runnable meanwhile) {
         Once errand = new Once(meanwhile);
-        GatewayTickets.redeemAll(active, requests, matched);
+        RequestTickets[] claimed = tickets.redeem(active, requests, matched);
         List<Decision> decisions = decider.checkAll(active, matched, errand);
         // Where there was nothing to ask, or no Redis to ask.
         errand.run();
+        tickets.refundRejected(active, claimed, decisions);
         decisions.forEach(meters::count);
         return decisions;
     }

@@ -4,57 +4,139 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptCall;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** One call of {@code tickets.lua}: the tickets of one request on one Redis. Not thread-safe. */
-final class TicketCall {
+final class TicketCall implements ClusterCall {
     private static final Script TICKETS = Script.load("tickets");
-    /** How long a request may take from the gateway's check to the app, including an upload that the gateway buffers. */
-    private static final byte[] ISSUE = bytes("60000");
+    private static final byte REDEEMED = '1';
+    private static final byte OTHER_SUBJECT = '2';
 
-    private static final byte[] REDEEM = bytes("0");
+    enum Action {
+        /** For as long as a request may take from the gateway's check to the app, including a buffered upload. */
+        ISSUE("60000"),
+        REDEEM("0"),
+        /** Redeems the tickets whatever their subject. */
+        REVOKE("-1");
 
+        private final String argument;
+
+        Action(String argument) {
+            this.argument = argument;
+        }
+    }
+
+    /** Takes back what a gateway has counted. If the call fails, the request stays counted. */
+    record Refund(String cluster, ScriptCall script) implements ClusterCall {}
+
+    private static final class Ticket {
+        final String keyPrefix;
+        final String subject;
+        byte[] receipt = Receipt.EMPTY;
+        /** Null before the reply, and after a failure. */
+        byte[] reply;
+
+        Ticket(String keyPrefix, String subject) {
+            this.keyPrefix = keyPrefix;
+            this.subject = subject;
+        }
+
+        boolean is(byte result) {
+            return reply != null && reply[0] == result;
+        }
+    }
+
+    private final Action action;
     private final String id;
     private final String cluster;
-    private final List<String> keys = new ArrayList<>();
-    private final List<byte[]> subjects = new ArrayList<>();
-    private final List<String> limits = new ArrayList<>();
+    private final Map<String, Ticket> byLimit = new LinkedHashMap<>();
 
-    TicketCall(String id, String cluster) {
+    private TicketCall(Action action, String id, String cluster) {
+        this.action = action;
         this.id = id;
         this.cluster = cluster;
     }
 
-    String cluster() {
+    /** Returns the call for the Redis of a limit, after adding it to {@code calls} if they have none. */
+    static TicketCall onCluster(List<TicketCall> calls, Action action, String id, LimitEntry limit) {
+        for (TicketCall call : calls) {
+            if (call.cluster.equals(limit.cluster())) {
+                return call;
+            }
+        }
+        TicketCall call = new TicketCall(action, id, limit.cluster());
+        calls.add(call);
+        return call;
+    }
+
+    @Override
+    public String cluster() {
         return cluster;
     }
 
-    void add(String name, LimitEntry limit, String subject) {
-        keys.add(limit.keyPrefix() + "{" + id + "}:counted");
-        subjects.add(bytes(comparable(limit.key(), subject)));
-        limits.add(name);
+    /**
+     * Adds the ticket of a limit. A limit that counts several subjects has one ticket.
+     *
+     * @param refund takes the count back; null unless a ticket is issued for a request that the limit has counted
+     */
+    void add(String name, LimitEntry limit, String subject, LimitCall refund) {
+        Ticket ticket = byLimit.computeIfAbsent(
+                name, absent -> new Ticket(limit.keyPrefix(), comparable(limit.key(), subject)));
+        if (refund != null) {
+            ticket.receipt = Receipt.append(ticket.receipt, refund);
+        }
     }
 
-    ScriptCall issue() {
-        return call(ISSUE);
-    }
-
-    ScriptCall redeem() {
-        return call(REDEEM);
-    }
-
-    private ScriptCall call(byte[] mode) {
-        List<byte[]> arguments = new ArrayList<>(List.of(mode));
-        arguments.addAll(subjects);
+    @Override
+    public ScriptCall script() {
+        List<String> keys = new ArrayList<>();
+        List<byte[]> arguments = new ArrayList<>(List.of(bytes(action.argument)));
+        for (Ticket ticket : byLimit.values()) {
+            keys.add(ticket.keyPrefix + "{" + id + "}:counted");
+            keys.add(ticket.keyPrefix + "{" + id + "}:receipt");
+            arguments.add(bytes(ticket.subject));
+            arguments.add(ticket.receipt);
+        }
         return new ScriptCall(TICKETS, keys, arguments, null);
     }
 
-    /** Returns whether a reply confirms the ticket of a limit. A failure in place of the reply confirms nothing. */
-    boolean confirms(Object reply, String limit) {
-        int index = limits.indexOf(limit);
-        return index >= 0 && reply instanceof byte[] results && results[index] == '1';
+    @Override
+    public void answered(Object reply) {
+        if (reply instanceof List<?> results) {
+            int index = 0;
+            for (Ticket ticket : byLimit.values()) {
+                ticket.reply = (byte[]) results.get(index++);
+            }
+        }
+    }
+
+    /** Returns whether the reply confirms the ticket of a limit. A failure confirms nothing. */
+    boolean confirms(String limit) {
+        Ticket ticket = byLimit.get(limit);
+        return ticket != null && ticket.is(REDEEMED);
+    }
+
+    /** Returns whether asking for the ticket of a limit again is pointless: it is gone, or Redis is unavailable. */
+    boolean settles(String limit) {
+        Ticket ticket = byLimit.get(limit);
+        return ticket != null && !ticket.is(OTHER_SUBJECT);
+    }
+
+    /** Returns the refunds in the receipts of the reply. The tickets of version 0.3.0 have no receipts. */
+    List<Refund> refunds() {
+        List<Refund> refunds = new ArrayList<>();
+        for (Ticket ticket : byLimit.values()) {
+            if (ticket.is(REDEEMED)) {
+                Receipt.refunds(ticket.keyPrefix, ByteBuffer.wrap(ticket.reply).position(1))
+                        .forEach(script -> refunds.add(new Refund(cluster, script)));
+            }
+        }
+        return refunds;
     }
 
     /**

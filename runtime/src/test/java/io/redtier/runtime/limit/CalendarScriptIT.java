@@ -124,6 +124,54 @@ class CalendarScriptIT {
                 .isEqualTo(Long.toString(Duration.ofHours(4).toMillis()));
     }
 
+    /** The quota is used up in one zone, and the next request comes after a change to another zone. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            Month, UTC,        2027-01-20T12:00:00Z, Asia/Tokyo,          2027-01-31T14:59:00Z, false, 2027-01-31T15:00:00Z
+            Month, UTC,        2027-01-20T12:00:00Z, Asia/Tokyo,          2027-01-31T15:30:00Z, true,  2027-02-28T15:00:00Z
+            Month, UTC,        2027-01-20T12:00:00Z, America/Los_Angeles, 2027-01-21T12:00:00Z, false, 2027-02-01T08:00:00Z
+            Month, Asia/Tokyo, 2027-01-31T16:00:00Z, UTC,                 2027-01-31T17:00:00Z, false, 2027-02-28T15:00:00Z
+            Day,   UTC,        2027-01-20T12:00:00Z, Asia/Tokyo,          2027-01-20T14:00:00Z, false, 2027-01-20T15:00:00Z
+            Day,   UTC,        2027-01-20T12:00:00Z, Asia/Tokyo,          2027-01-20T15:30:00Z, true,  2027-01-21T15:00:00Z
+            Day,   Asia/Tokyo, 2027-01-20T16:00:00Z, UTC,                 2027-01-21T01:00:00Z, false, 2027-01-21T15:00:00Z
+            Day,   America/Los_Angeles, 2027-01-20T09:00:00Z, Asia/Tokyo, 2027-01-20T16:00:00Z, false, 2027-01-21T08:00:00Z
+            """)
+    void usageEndsWithItsPeriodAfterAChangeOfTheTimeZone(
+            String period, String before, Instant used, String after, Instant next, boolean allowed, Instant end) {
+        check(quota(period, before), used);
+        check(quota(period, before), used);
+
+        Decision.Limit answer = check(quota(period, after), next);
+
+        assertThat(answer.within()).isEqualTo(allowed);
+        assertThat(next.plus(answer.resetAfter())).isEqualTo(end);
+        assertThat(check(quota(period, after), end).remaining()).isEqualTo(1);
+    }
+
+    @Test
+    void instancesWithDifferentTimeZonesDoNotResetEachOther() {
+        Instant time = Instant.parse("2027-01-20T16:00:00Z");
+        int allowed = 0;
+        for (int i = 0; i < 10; i++) {
+            allowed +=
+                    check(quota("Day", i % 2 == 0 ? "Asia/Tokyo" : "UTC"), time).within() ? 1 : 0;
+        }
+        assertThat(allowed).isEqualTo(2);
+    }
+
+    @Test
+    void aRefundFollowsTheEndThatAnotherTimeZoneHasMoved() {
+        Instant time = Instant.parse("2027-01-20T12:00:00Z");
+        PreparedLimit utc = quota("Month", "UTC");
+        List<LimitCall> refund =
+                List.of(new LimitCall(utc, "ann", 1, check(utc, time).place()));
+        check(quota("Month", "Asia/Tokyo"), time);
+
+        run(time, utc.key("ann"), () -> LimitCall.arguments(Mode.REFUND, refund));
+
+        assertThat(check(utc, time).within()).isTrue();
+    }
+
     @Test
     void usageShowsADebt() {
         PreparedLimit quota = quota("Day", "UTC");

@@ -60,6 +60,7 @@ public final class RequestTarget {
         return RequestAttributes.builder()
                 .method(method)
                 .path(countedPath())
+                .rawPath(rawPath())
                 .headers(name -> Requests.single(headers, name))
                 .queries(this::singleParameter)
                 .preflight(method.equals("OPTIONS") && Requests.isPreflight(HttpMethod.OPTIONS, headers));

@@ -49,6 +49,7 @@ public final class Requests {
         return RequestAttributes.builder()
                 .method(request.method().name())
                 .path(countedPath(request.path()))
+                .rawPath(request.path())
                 .clientIp(clientIp)
                 .fromTrustedProxy(fromTrustedProxy)
                 .headers(name -> single(headers, name))
@@ -70,10 +71,26 @@ public final class Requests {
         return RequestAttributes.builder()
                 .method(method.name())
                 .path(countedPath(query.rawPath()))
+                .rawPath(query.rawPath())
                 .clientIp(clientIp)
                 .headers(name -> single(headers, name))
                 .queries(name -> single(parameters, name))
                 .preflight(isPreflight(method, headers))
+                .build();
+    }
+
+    /** Returns the path and the headers of a request that may be malformed. */
+    public static RequestAttributes uncheckedAttributes(HttpServerRequest request) {
+        String path;
+        try {
+            path = path(request.path());
+        } catch (IllegalArgumentException e) {
+            path = request.path();
+        }
+        return RequestAttributes.builder()
+                .path(path)
+                .rawPath(request.path())
+                .headers(name -> single(request.headers(), name))
                 .build();
     }
 

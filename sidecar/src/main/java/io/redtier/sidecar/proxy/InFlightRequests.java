@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpUtils;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +43,10 @@ public final class InFlightRequests {
     /** Counts what {@code next} serves, and tells the listener. A response has only one handler for each event. */
     Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next, ResponseListener listener) {
         return request -> {
+            if (!((ConnectionBase) request.connection()).channel().isActive()) {
+                // Vert.x starts a pipelined request even on a closed connection, and would never report its end.
+                return;
+            }
             lastNanos = System.nanoTime();
             connectionDraining.watch(request, listener);
             if (HttpUtils.canUpgradeToWebSocket(request)) {

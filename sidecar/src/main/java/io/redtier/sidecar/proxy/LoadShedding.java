@@ -79,12 +79,18 @@ public final class LoadShedding {
 
     /** Passes requests to {@code next}, or answers 503 if too many are in flight. */
     public Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next) {
+        return admitting(next, request -> {});
+    }
+
+    /** Does the same, and tells {@code onShed} about each request that gets a 503. */
+    Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next, Handler<HttpServerRequest> onShed) {
         return request -> {
             if (requests.getAsInt() < limits.requests()) {
                 next.handle(request);
                 return;
             }
             recordShedRequest();
+            onShed.handle(request);
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
             new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")
                     // A gateway would take the status 200 of a gRPC response for a successful check.

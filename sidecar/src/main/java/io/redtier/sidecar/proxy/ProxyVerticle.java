@@ -9,6 +9,7 @@ import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.redtier.sidecar.ratelimit.ClientAddress;
 import io.redtier.sidecar.ratelimit.RateLimitHandler;
+import io.redtier.sidecar.ratelimit.TicketRefunds;
 import io.redtier.sidecar.ratelimit.UntrustedProxies;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Handler;
@@ -73,6 +74,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     @Override
     public void start(Promise<Void> started) {
         AdmittedRequests admitted = new AdmittedRequests(limiter);
+        TicketRefunds refunds = new TicketRefunds(limiter);
         IdleConnections idleConnections = new IdleConnections(UNFINISHED, IDLE);
         server = vertx.createHttpServer(idleConnections
                 .configure(new HttpServerOptions())
@@ -88,14 +90,15 @@ public final class ProxyVerticle extends AbstractVerticle {
                         vertx,
                         server,
                         shedding::accept,
-                        shedding.admitting(inFlightRequests.counting(chain(admitted), admitted)))
+                        shedding.admitting(
+                                inFlightRequests.counting(chain(admitted, refunds), admitted), refunds::rejected))
                 .listen(config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
                 .<Void>mapEmpty()
                 .onComplete(started);
     }
 
     /** The chain of a request: rate limits, then the response cache, then the app. The first two may answer it themselves. */
-    private Handler<HttpServerRequest> chain(AdmittedRequests admitted) {
+    private Handler<HttpServerRequest> chain(AdmittedRequests admitted, TicketRefunds refunds) {
         AppConnections connections = new AppConnections(vertx, config, reuse, shedding::watchBuffer);
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
@@ -109,7 +112,7 @@ public final class ProxyVerticle extends AbstractVerticle {
                 connections.address(),
                 app::forward,
                 (request, problem) -> corsHeaders.answer(request, problem, true));
-        return new RateLimitHandler(vertx, workers, limiter, admitted, clientAddress, corsHeaders, cache);
+        return new RateLimitHandler(vertx, workers, limiter, admitted, refunds, clientAddress, corsHeaders, cache);
     }
 
     /** Where clients connect. */

@@ -41,6 +41,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private final Vertx vertx;
     private final RateLimiter limiter;
     private final AdmittedRequests admitted;
+    private final TicketRefunds refunds;
     private final ClientAddress clientAddress;
     private final CorsHeaders corsHeaders;
     private final BatchedHandler next;
@@ -53,6 +54,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             WorkerExecutor workers,
             RateLimiter limiter,
             AdmittedRequests admitted,
+            TicketRefunds refunds,
             ClientAddress clientAddress,
             CorsHeaders corsHeaders,
             BatchedHandler next) {
@@ -61,6 +63,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
                 vertx, workers, this::decide, (pending, outcome) -> apply(pending.request(), outcome));
         this.limiter = limiter;
         this.admitted = admitted;
+        this.refunds = refunds;
         this.clientAddress = clientAddress;
         this.corsHeaders = corsHeaders;
         this.next = next;
@@ -76,6 +79,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
                     clientAddress.of(peer, request.headers().getAll(Forwarding.FORWARDED_FOR)),
                     clientAddress.isTrusted(peer));
         } catch (IllegalArgumentException e) {
+            refunds.rejected(request);
             // What can't be read here is nothing to ask the app about.
             corsHeaders.answer(
                     request,

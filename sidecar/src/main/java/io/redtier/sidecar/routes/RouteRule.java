@@ -87,13 +87,22 @@ final class RouteRule {
 
     /** Matches a request, given one interpretation of its path. */
     Result match(RoutedRequest request, String requestPath, boolean ignoreCase) {
-        if ((method != null && !method.equalsIgnoreCase(request.method())) || !matchesPath(requestPath, ignoreCase)) {
+        Result byMethod = matchMethod(request.method());
+        if (byMethod == Result.NO || !matchesPath(requestPath, ignoreCase)) {
             return Result.NO;
         }
-        Result result = hasRegexPath() ? Result.MAYBE : Result.YES;
+        Result result = hasRegexPath() ? Result.MAYBE : byMethod;
         return headers.isEmpty() && query.isEmpty()
                 ? result
                 : result.and(matchAll(headers, request::header)).and(matchQuery(request));
+    }
+
+    /** Whichever route forwards a HEAD request, the app may run the handler that the route for GET protects. */
+    private Result matchMethod(String requested) {
+        if (method == null || method.equalsIgnoreCase(requested)) {
+            return Result.YES;
+        }
+        return method.equalsIgnoreCase("GET") && requested.equalsIgnoreCase("HEAD") ? Result.MAYBE : Result.NO;
     }
 
     /** Envoy compares the query as it was sent, and other gateways decode it. Each treats a malformed query differently. */

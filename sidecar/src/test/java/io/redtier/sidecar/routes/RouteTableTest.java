@@ -41,6 +41,16 @@ class RouteTableTest {
         return table.policies("GET", HOST, target, all);
     }
 
+    @Test
+    void aRouteForGetAddsItsPoliciesToHeadButExemptsItFromNothing() {
+        Match onlyGet = new Match(MatchType.Prefix, "/api/public", "GET", List.of(), List.of());
+        RouteTable table = table(API, route(HOST, onlyGet, "public"));
+
+        assertThat(get(table, "/api/public")).containsExactly("public");
+        assertThat(table.policies("HEAD", HOST, "/api/public", MultiMap.caseInsensitiveMultiMap()))
+                .containsExactlyInAnyOrder("api", "public");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "/api,/api,true",

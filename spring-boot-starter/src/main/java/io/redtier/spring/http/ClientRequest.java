@@ -9,6 +9,7 @@ import java.util.function.Function;
  * A request as limits see it.
  *
  * @param path    decoded
+ * @param rawPath as the client sent it
  * @param query   undecoded; null without one
  * @param peer    address of who has connected
  * @param user    name of the known user; null without one
@@ -17,17 +18,31 @@ import java.util.function.Function;
 public record ClientRequest(
         String method,
         String path,
+        String rawPath,
         String query,
         String peer,
         String user,
         boolean preflight,
         Function<String, List<String>> headers) {
 
+    /** Creates a request whose path has only one reading. */
+    public ClientRequest(
+            String method,
+            String path,
+            String query,
+            String peer,
+            String user,
+            boolean preflight,
+            Function<String, List<String>> headers) {
+        this(method, path, "", query, peer, user, preflight, headers);
+    }
+
     /** @param proxies whose X-Forwarded-For is believed */
     public RequestAttributes attributes(List<Network> proxies) {
         return RequestAttributes.builder()
                 .method(method)
                 .path(path)
+                .rawPath(rawPath)
                 .clientIp(client(proxies))
                 .fromTrustedProxy(!proxies.isEmpty()
                         && Network.address(peer)

@@ -125,6 +125,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
         return new ClientRequest(
                 request.getMethod(),
                 path(request),
+                request.getRequestURI(),
                 request.getQueryString(),
                 request.getRemoteAddr(),
                 user == null ? null : user.getName(),

@@ -102,6 +102,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
         return new ClientRequest(
                 request.getMethod().name(),
                 path(request),
+                request.getPath().value(),
                 request.getURI().getRawQuery(),
                 peer == null || peer.getAddress() == null
                         ? ""

@@ -8,6 +8,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.RequestAttributes;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -64,11 +65,17 @@ public class RateLimitFilter implements ContainerRequestFilter, ContainerRespons
             // Quarkus never completes a request whose client disconnects from a streamed response.
             RoutingContext routing = server.serverRequest().unwrap(RoutingContext.class);
             routing.addEndHandler(end -> admitted.finish());
-            if (routing.response().closed()) {
+            if (routing.response().closed() || isDisconnected(routing.request())) {
                 admitted.finish();
             }
         });
         return decision;
+    }
+
+    /** Vert.x starts a pipelined request even on a closed connection, and does not mark its response as closed. */
+    private static boolean isDisconnected(HttpServerRequest request) {
+        return request.connection() instanceof ConnectionBase connection
+                && !connection.channel().isActive();
     }
 
     private static Decision pass(ContainerRequestContext context, Decision decision) {

@@ -69,6 +69,7 @@ public class RequestLimits {
         return RequestAttributes.builder()
                 .method(context.getMethod())
                 .path(path(context.getUriInfo()))
+                .rawPath(connection.path())
                 .clientIp(client(headers, peer).getHostAddress())
                 .fromTrustedProxy(proxies.stream().anyMatch(proxy -> proxy.contains(peer)))
                 .principal(user == null ? "" : user.getName())
