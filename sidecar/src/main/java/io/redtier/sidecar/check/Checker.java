@@ -31,6 +31,7 @@ public final class Checker {
     private static final long LONGEST_STEP_MILLIS = 1_000;
 
     private final Vertx vertx;
+    private final WorkerExecutor workers;
     private final RateLimiter limiter;
     private final Supplier<ActiveRoutes> routes;
     private final CallStatistics statistics;
@@ -39,7 +40,7 @@ public final class Checker {
 
     private record PendingCheck(StartedCheck started, int units, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
 
-    private record Outcome(Verdict verdict, long delayMillis) {}
+    private record Outcome(Verdict verdict, long delayMillis, Decision decision) {}
 
     public Checker(
             Vertx vertx,
@@ -49,6 +50,7 @@ public final class Checker {
             CallStatistics statistics,
             CheckBudget budget) {
         this.vertx = vertx;
+        this.workers = workers;
         this.limiter = limiter;
         this.routes = routes;
         this.statistics = statistics;
@@ -158,7 +160,8 @@ public final class Checker {
         Problem problem = decision.allowed() ? null : Problem.of(RateLimitProblem.of(decision));
         return new Outcome(
                 new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket),
-                decision.delay().toMillis());
+                decision.delay().toMillis(),
+                decision);
     }
 
     private void complete(PendingCheck check, Outcome outcome) {
@@ -173,7 +176,8 @@ public final class Checker {
             statistics.count(Result.ALLOWED);
             completeAfter(outcome.delayMillis, check, outcome.verdict);
         } else {
-            finish(check, rejectOverloaded());
+            workers.executeBlocking(() -> limiter.refund(outcome.decision), false)
+                    .onComplete(refunded -> finish(check, rejectOverloaded()));
         }
     }
 
