@@ -138,7 +138,9 @@ final class LimitKey {
         String value = request.header(header.name());
         return header.value() == null
                 ? !value.isEmpty()
-                : value.equals(header.value()) || value.equals(RequestAttributes.REPEATED);
+                : CredentialSpelling.usual(header.name(), value)
+                                .equals(CredentialSpelling.usual(header.name(), header.value()))
+                        || value.equals(RequestAttributes.REPEATED);
     }
 
     private static boolean isFrom(LimitEntry.When when, RequestAttributes request) {
@@ -151,7 +153,10 @@ final class LimitKey {
     }
 
     private static boolean isIn(List<Network> networks, Optional<InetAddress> client) {
-        return client.isPresent() && networks.stream().anyMatch(network -> network.contains(client.get()));
+        return client.isPresent()
+                && networks.stream()
+                        .anyMatch(network ->
+                                network.contains(client.get()) || network.contains(Nat64.client(client.get())));
     }
 
     /** The subject as it is, or its hash where it is too long for a key. */
@@ -170,7 +175,7 @@ final class LimitKey {
     private static String value(KeyPart part, RequestAttributes request, String template) {
         return switch (part.from()) {
             case ClientIp -> client(request.clientIp());
-            case Header -> request.header(part.name());
+            case Header -> CredentialSpelling.usual(part.name(), request.header(part.name()));
             case Query -> request.query(part.name());
             case PathTemplate -> template;
             case Principal -> request.principal();
@@ -183,7 +188,10 @@ final class LimitKey {
     static String client(String address) {
         return address.indexOf(':') < 0
                 ? address
-                : Network.address(address).map(LimitKey::network).orElse(address);
+                : Network.address(address)
+                        .map(Nat64::client)
+                        .map(LimitKey::network)
+                        .orElse(address);
     }
 
     private static String network(InetAddress address) {
