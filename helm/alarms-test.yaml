@@ -167,6 +167,8 @@ tests:
       - {series: 'redtier_rediscluster_source_lag_seconds{namespace="bad", name="standby"}', values: '0x10 60+60x49'}
       # A full resynchronization of three minutes.
       - {series: 'redtier_rediscluster_source_lag_seconds{namespace="good", name="standby"}', values: '1x16 60+60x3 1x39'}
+      - {series: 'redtier_rediscluster_source_diverged{namespace="bad", name="standby"}', values: '0x19 1x40'}
+      - {series: 'redtier_rediscluster_source_diverged{namespace="good", name="standby"}', values: '0x60'}
       - {series: 'redtier_rediscluster_source_writable{namespace="bad", name="shop"}', values: '0x19 1x40'}
       - {series: 'redtier_rediscluster_source_unchecked{namespace="bad", name="shop"}', values: '0x3 1x56'}
       - {series: 'redtier_rediscluster_source_unchecked{namespace="good", name="shop"}', values: '0x15 1x5 0x39'}
@@ -176,6 +178,7 @@ tests:
       - expr: count by (alertname, namespace, rediscluster) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples:
+          - {labels: '{alertname="RedisCopyDiverged", namespace="bad", rediscluster="standby"}', value: 1}
           - {labels: '{alertname="RedisSourceLagHigh", namespace="bad", rediscluster="standby"}', value: 1}
           - {labels: '{alertname="RedisSourceUnchecked", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisSourceWritable", namespace="bad", rediscluster="shop"}', value: 1}

@@ -184,6 +184,13 @@ groups:
           summary: A standby or a migration is behind its source
           description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} behind its source. A forced promotion would lose the writes of that period.
           runbook_url: docs/runbooks.md#redissourcelaghigh
+      - alert: RedisCopyDiverged
+        expr: redtier_rediscluster_source_diverged > 0
+        labels: {severity: critical, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: A standby or a migration lacks data of its source
+          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} could not apply a replicated command, or has evicted keys. A forced promotion would lose that data.
+          runbook_url: docs/runbooks.md#rediscopydiverged
       - alert: RedisSourceWritable
         expr: redtier_rediscluster_source_writable > 0
         labels: {severity: critical, rediscluster: "{{ $labels.name }}"}

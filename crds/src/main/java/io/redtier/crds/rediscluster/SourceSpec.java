@@ -43,7 +43,8 @@ public class SourceSpec {
     @JsonPropertyDescription("Ends the replication and makes this RedisCluster writable, which cannot be undone."
             + " StopWrites: the operator stops writes on the source permanently, and waits for the last write."
             + " WritesStopped: you have stopped all writers, and the operator only waits for the last write."
-            + " Force: for a source that is gone; writes that were not replicated are lost."
+            + " Both wait while the copy has diverged, does not fit into memory, or has weaker settings without an approval."
+            + " Force: for a source that is gone; promotes immediately, and writes that were not replicated are lost."
             + " Default: the RedisCluster keeps following the source.")
     private Promotion promote;
 

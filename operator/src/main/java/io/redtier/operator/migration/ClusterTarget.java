@@ -19,6 +19,7 @@ record ClusterTarget(
         RedisCluster cluster,
         List<NodeView> followers,
         ClusterCredentials credentials,
+        PromotionGate gate,
         Consumer<String> recording,
         Runnable promotion)
         implements CutOverTarget {

@@ -12,6 +12,8 @@ interface CutOverTarget {
     /** Connects to the node that replicates the shard with this index, and that {@link #promote} makes writable. */
     Node open(int shard) throws Obstacle;
 
+    PromotionGate gate();
+
     /** Returns whether a promotion is recorded, without using a cache. */
     boolean isCommitted();
 

@@ -47,6 +47,7 @@ final class ForcedPromotion {
         StringBuilder message = new StringBuilder("promoted by force with " + keys + " keys; writes after "
                 + (status.getLastInSyncAt() == null ? status.getStartedAt() : status.getLastInSyncAt())
                 + " may be lost");
+        target.gate().risks().ifPresent(risks -> message.append("; ").append(risks));
         if (!emptied.isEmpty()) {
             message.append("; ").append(String.join(", ", emptied)).append(" lost the whole copy in a restart");
         }

@@ -3,6 +3,7 @@ package io.redtier.operator.migration;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.SourceNodes.Primary;
+import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,13 +64,15 @@ final class Handover implements AutoCloseable {
         }
     }
 
-    /** Connects to the copy of each shard, and requires it to be close behind its source. */
+    /** Connects to the copy of each shard, and requires it to be close behind its source and safe to promote. */
     List<ShardCopy> connect() throws Obstacle {
         requireSameSlots(source.shards().stream().map(Primary::slots).toList());
         for (Node primary : source.primaries()) {
             shards.add(new ShardCopy(primary, target.open(shards.size())));
         }
         ShardCopy.awaitAll(shards, REHEARSAL);
+        target.gate().observeSource(Concurrently.map(source.primaries(), Readings::ofSource));
+        requireSafeCopy();
         return shards;
     }
 
@@ -87,6 +90,7 @@ final class Handover implements AutoCloseable {
                 .flatMap(Optional::stream)
                 .toList());
         ShardCopy.awaitAll(shards, LAST_WRITES);
+        requireSafeCopy();
         requireSameTopology();
         Concurrently.map(source.primaries(), Handover::requireFence);
         commitAndPromote(counters);
@@ -96,6 +100,7 @@ final class Handover implements AutoCloseable {
     /** Promotes if the source has had no write since {@code before}. */
     Optional<Duration> withoutFence(List<WriteCounts> before) throws Obstacle {
         ShardCopy.awaitAll(shards, LAST_WRITES);
+        requireSafeCopy();
         requireSameTopology();
         String counters =
                 WriteCounts.format(Concurrently.map(source.primaries(), primary -> WriteCounts.read(primary, true)));
@@ -158,6 +163,15 @@ final class Handover implements AutoCloseable {
                             + " stop all writers and set spec.source.promote: WritesStopped");
         }
         return primary;
+    }
+
+    /** Equal offsets do not show whether the last commands were applied, or whether they fit. */
+    private void requireSafeCopy() throws Obstacle {
+        target.gate().observeCopy(Concurrently.map(shards, shard -> Readings.ofCopy(shard.copy())));
+        List<StatusCondition> blockers = target.gate().blockers();
+        if (!blockers.isEmpty()) {
+            throw new Obstacle(blockers.get(0).reason(), blockers.get(0).message());
+        }
     }
 
     private void requireSameTopology() throws Obstacle {

@@ -10,15 +10,18 @@ import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.externalredis.Servers;
+import io.redtier.operator.migration.audit.NodeReading;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.StandingConnections;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.StatusCondition;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +77,20 @@ public class Migration {
         return Optional.empty();
     }
 
+    /** Returns the readings of the Redis nodes that answer. */
+    public List<NodeReading> read(List<NodeView> nodes, ClusterCredentials credentials) {
+        StandingConnections standing = new StandingConnections(connections);
+        List<NodeReading> readings = new ArrayList<>();
+        for (NodeView view : nodes.stream().filter(NodeView::isUp).toList()) {
+            try {
+                readings.add(standing.ask(view, credentials, jedis -> Readings.ofCopy(new Node(view.pod(), jedis))));
+            } catch (JedisException e) {
+                // The stored evidence stays in effect, and a cut-over reads the nodes that it promotes again.
+            }
+        }
+        return readings;
+    }
+
     /**
      * Does the next step of the promotion that {@code spec.source.promote} requests. Call it in every reconciliation until
      * the promotion is recorded, also while the copy is interrupted, because it lifts a fence that a crash has left.
@@ -88,9 +105,11 @@ public class Migration {
             ExternalRedis external,
             List<NodeView> followers,
             ClusterCredentials credentials,
+            PromotionGate gate,
             Consumer<String> commit,
             Runnable promote) {
-        ClusterTarget target = new ClusterTarget(client, connections, cluster, followers, credentials, commit, promote);
+        ClusterTarget target =
+                new ClusterTarget(client, connections, cluster, followers, credentials, gate, commit, promote);
         Promotion promotion = cluster.getSpec().getSource().getPromote();
         try {
             if (promotion == Promotion.Force) {

@@ -1,6 +1,7 @@
 package io.redtier.operator.migration;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -53,15 +54,20 @@ final class Node implements AutoCloseable {
 
     /** Returns a numeric setting, or nothing if the server does not show it. */
     Optional<Long> setting(String directive) {
+        return Optional.ofNullable(settings(directive).get(directive))
+                .filter(value -> value.matches("\\d{1,18}"))
+                .map(Long::parseLong);
+    }
+
+    /** Returns the settings that match a pattern, or none if the server denies CONFIG GET. */
+    Map<String, String> settings(String pattern) {
         try {
-            return Optional.ofNullable(jedis.configGet(directive).get(directive))
-                    .filter(value -> value.matches("\\d{1,18}"))
-                    .map(Long::parseLong);
+            return jedis.configGet(pattern);
         } catch (JedisDataException e) {
             if (isTemporary(String.valueOf(e.getMessage()))) {
                 throw e;
             }
-            return Optional.empty();
+            return Map.of();
         }
     }
 

@@ -34,7 +34,8 @@ record ServerVersion(boolean valkey, int major, int minor) {
         if (valkey) {
             return FORK.isAtLeast(source.major, source.minor);
         }
-        return !source.isAtLeast(9, 0) && isAtLeast(FORK.major, FORK.minor);
+        // Valkey 8.1 replicates SET with the option IFEQ, and later versions add commands and an RDB format.
+        return !source.isAtLeast(8, 1) && isAtLeast(FORK.major, FORK.minor);
     }
 
     /** Returns the highest version in a {@code REDIS} RDB header that this server loads, or 0 if it is not known. */

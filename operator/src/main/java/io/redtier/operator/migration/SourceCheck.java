@@ -3,6 +3,7 @@ package io.redtier.operator.migration;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.Compatibility.Target;
+import io.redtier.operator.migration.audit.ServerSettings;
 import io.redtier.operator.status.StatusCondition;
 import io.redtier.operator.status.StatusCondition.Truth;
 import java.util.List;
@@ -18,6 +19,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param maxRdbVersion the highest {@code REDIS} RDB version that the RedisCluster loads; 0 if it is not known
  * @param maxValkeyRdbVersion the highest {@code VALKEY} RDB version that the RedisCluster loads; 0 for none
  * @param maxDataBytes the {@code maxmemory} of the RedisCluster's nodes; 0 if it is not known
+ * @param settings the settings of each primary; empty if the source did not answer
  */
 public record SourceCheck(
         StatusCondition condition,
@@ -25,16 +27,19 @@ public record SourceCheck(
         long dataBytes,
         int maxRdbVersion,
         int maxValkeyRdbVersion,
-        long maxDataBytes) {
+        long maxDataBytes,
+        List<ServerSettings> settings) {
 
     static final String TYPE = "SourceCompatible";
 
     /** @param target empty while no Redis node of the RedisCluster answers */
     static SourceCheck run(ExternalNodes external, Optional<Target> target) {
         List<SourceFacts> primaries = List.of();
+        List<ServerSettings> settings = List.of();
         StatusCondition condition;
         try (SourceNodes source = SourceNodes.connect(external, false)) {
             primaries = source.shards().stream().map(SourceFacts::probe).toList();
+            settings = source.primaries().stream().map(Readings::ofSource).toList();
             condition = target.isPresent()
                     ? Compatibility.of(external.spec().getMode(), primaries, target.get())
                     : StatusCondition.isUnknown(
@@ -55,7 +60,8 @@ public record SourceCheck(
                 Compatibility.dataBytes(primaries),
                 version.map(ServerVersion::maxRdbVersion).orElse(0),
                 version.map(ServerVersion::maxValkeyRdbVersion).orElse(0),
-                target.map(Target::maxMemory).orElse(0L));
+                target.map(Target::maxMemory).orElse(0L),
+                settings);
     }
 
     /** Returns whether the copy may start. */

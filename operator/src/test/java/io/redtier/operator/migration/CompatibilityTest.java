@@ -26,6 +26,8 @@ class CompatibilityTest {
         "redis_version:7.4.1, valkey_version:9.1.2, VersionIncompatible",
         "valkey_version:8.0.1, redis_version:7.0.15, VersionIncompatible",
         "valkey_version:8.0.1, redis_version:8.2.1, ChecksPassed",
+        "valkey_version:8.1.1, redis_version:8.2.1, VersionIncompatible",
+        "valkey_version:8.1.1, valkey_version:9.0.0, ChecksPassed",
         "valkey_version:9.0.0, redis_version:8.2.1, VersionIncompatible",
         "valkey_version:9.0.0, valkey_version:8.1.0, VersionIncompatible",
         "redis_version:4.0.14, redis_version:7.0.15, VersionTooOld",

@@ -172,6 +172,7 @@ abstract class MigrationFixture {
     /** Replicas that are promoted with REPLICAOF NO ONE. */
     static class Copies implements CutOverTarget {
         final List<RedisProcess> nodes;
+        final DataGate gate = new DataGate();
         List<String> slots = List.of();
         String committed;
 
@@ -187,6 +188,11 @@ abstract class MigrationFixture {
         @Override
         public Node open(int shard) throws Obstacle {
             return new Node("copy-" + shard, nodes.get(shard).connect());
+        }
+
+        @Override
+        public PromotionGate gate() {
+            return gate;
         }
 
         @Override

@@ -51,6 +51,9 @@ class FollowingIT {
                 source.awaitPhase(SourcePhase.Checked);
                 assertThat(source.relay()).isNull();
                 assertThat(legacy.info("stats")).contains("sync_full:0");
+                shop.awaitCondition("SettingsMatch", "False", "SettingsNeedApproval");
+                String weaker = shop.condition("SettingsMatch").orElseThrow().getMessage();
+                assertThat(weaker).contains("spec.memory.policy: noeviction");
 
                 shop.apply(SPEC.formatted(""));
                 source.awaitPhase(SourcePhase.Following);
@@ -63,6 +66,10 @@ class FollowingIT {
                     assertThatThrownBy(() -> copy.set("early", "1")).hasMessageContaining("READONLY");
 
                     shop.apply(SPEC.formatted(", promote: StopWrites"));
+                    shop.awaitCondition("Promoted", "False", "SettingsNeedApproval");
+                    shop.awaitCondition("CopyIntact", "True", "NoErrors");
+                    shop.awaitCondition("CopyFits", "True", "EnoughMemory");
+                    shop.annotate("redtier.io/approve", weaker.substring(weaker.lastIndexOf('=') + 1));
                     shop.awaitCondition("Promoted", "True", "CutOverComplete");
                     assertThat(copy.set("after", "1")).isEqualTo("OK");
                     assertThatThrownBy(() -> legacy.set("late", "1")).hasMessageContaining("NOREPLICAS");

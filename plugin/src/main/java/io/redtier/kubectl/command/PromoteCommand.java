@@ -30,9 +30,22 @@ import picocli.CommandLine.Parameters;
                 + " stops writes on the source permanently, and waits for the last write.")
 final class PromoteCommand extends ClusterCommand {
 
+    private static final String PROMOTED = "Promoted";
+
     /** Reasons of the condition Promoted that waiting does not resolve. */
-    private static final Set<String> NEEDS_ACTION =
-            Set.of("FenceDenied", "AlreadyFenced", "PermissionDenied", "DataDiffers", "SlotsChanged", "CopyLost");
+    private static final Set<String> NEEDS_ACTION = Set.of(
+            "FenceDenied",
+            "AlreadyFenced",
+            "PermissionDenied",
+            "DataDiffers",
+            "SlotsChanged",
+            "CopyLost",
+            "CopyDiverged",
+            "CopyTooLarge",
+            "SettingsNeedApproval");
+
+    /** Reasons of the conditions that only a forced promotion ignores. */
+    private static final Set<String> RISKS = Set.of("CopyDiverged", "CopyTooLarge", "SettingsNeedApproval");
 
     @Parameters(paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
@@ -136,9 +149,25 @@ final class PromoteCommand extends ClusterCommand {
                                 ? source + " is still reachable, and will keep accepting writes. "
                                 : "")
                         + "Writes that " + source + " acknowledged after "
-                        + (inSync.isEmpty() ? "the last contact" : inSync) + " may be lost. Promote " + name
+                        + (inSync.isEmpty() ? "the last contact" : inSync) + " may be lost. " + risks(cluster)
+                        + "Promote " + name
                         + " anyway?";
         };
+    }
+
+    /** Returns the first sentence of each condition that would block another kind of promotion. */
+    private static String risks(JsonNode cluster) {
+        StringBuilder risks = new StringBuilder();
+        for (JsonNode condition : cluster.at("/status/conditions")) {
+            String type = condition.path("type").asText();
+            if (!type.equals(PROMOTED)
+                    && RISKS.contains(condition.path("reason").asText())) {
+                risks.append("Also, ")
+                        .append(message(cluster, type).split("\\. ", 2)[0])
+                        .append(". ");
+            }
+        }
+        return risks.toString();
     }
 
     private int cancel(Kubectl kubectl, Terminal terminal, JsonNode cluster) {
@@ -152,7 +181,8 @@ final class PromoteCommand extends ClusterCommand {
                     return Optional.of(current)
                             .filter(any ->
                                     current.at("/status/observedGeneration").asLong() >= generation
-                                            && entry(current, "conditions").isMissingNode());
+                                            && entry(current, "conditions", PROMOTED)
+                                                    .isMissingNode());
                 },
                 "the request is withdrawn, but the source may still reject writes; see: kubectl redtier status " + name,
                 () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
@@ -184,10 +214,8 @@ final class PromoteCommand extends ClusterCommand {
 
     /** Prints what the promotion waits for whenever that changes, and returns the result when it is complete. */
     private Optional<String> progress(JsonNode cluster, long generation, Terminal terminal) {
-        JsonNode condition = entry(cluster, "conditions");
-        String message = entry(cluster, "details")
-                .path("message")
-                .asText(condition.path("message").asText());
+        JsonNode condition = entry(cluster, "conditions", PROMOTED);
+        String message = message(cluster, PROMOTED);
         if (isPromoted(cluster)) {
             String pause = status(cluster, "writePauseMillis");
             return Optional.of(name + ": " + message + (pause.isEmpty() ? "" : "; writes paused for " + pause + " ms"));
@@ -219,10 +247,17 @@ final class PromoteCommand extends ClusterCommand {
         return cluster.at("/status/source").path(field).asText();
     }
 
-    /** Returns the entry of the type Promoted in a list of the status. */
-    private static JsonNode entry(JsonNode cluster, String list) {
+    /** Returns the whole message of a condition. */
+    private static String message(JsonNode cluster, String type) {
+        return entry(cluster, "details", type)
+                .path("message")
+                .asText(entry(cluster, "conditions", type).path("message").asText());
+    }
+
+    /** Returns the entry of a type in a list of the status. */
+    private static JsonNode entry(JsonNode cluster, String list, String type) {
         for (JsonNode entry : cluster.path("status").path(list)) {
-            if (entry.path("type").asText().equals("Promoted")) {
+            if (entry.path("type").asText().equals(type)) {
                 return entry;
             }
         }

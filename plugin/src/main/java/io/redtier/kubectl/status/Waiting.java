@@ -62,7 +62,8 @@ public record Waiting(String on, String reason, String message, List<Approval> a
     /** The others tell of weaknesses. */
     private static final Set<String> ESSENTIAL = Set.of("Ready", "Degraded", "ConfigurationApplied", "UsersApplied");
 
-    private static final Set<String> SOURCE_TYPES = Set.of("SourceCompatible", "Following", "Promoted");
+    private static final Set<String> SOURCE_TYPES =
+            Set.of("SourceCompatible", "Following", "Promoted", "CopyIntact", "CopyFits");
 
     public Waiting {
         approvals = List.copyOf(approvals);

@@ -40,6 +40,17 @@ class PromoteMockTest extends CommandFixture {
                 .contains("is still reachable", "after 2027-01-02T03:04:05Z may be lost", "nothing was changed");
         assertThat(copy().getSpec().getSource().getPromote()).isNull();
 
+        String diverged = CONDITION
+                .replace("Promoted", "CopyIntact")
+                .replace("STATUS", "False")
+                .replace("REASON", "CopyDiverged")
+                .replace("MESSAGE", "the copy lacks writes. Recreate it")
+                .replace("GENERATION", "1");
+        report(COPY + diverged, RedisCluster.class);
+        assertThat(kubectl.answering("n").run("promote", "copy", "--force").err())
+                .contains("may be lost. Also, the copy lacks writes. Promote copy anyway?");
+        assertThat(kubectl.run("status", "copy").out()).contains("waits for you (CopyDiverged)");
+
         CompletableFuture<Void> denied = answer(Promotion.StopWrites, COPY, "False", "FenceDenied", "grant CONFIG");
         Result failed = kubectl.answering("y").run("promote", "copy");
         denied.join();

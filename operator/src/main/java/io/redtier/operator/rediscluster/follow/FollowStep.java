@@ -4,6 +4,7 @@ import static io.redtier.operator.rediscluster.follow.FollowReport.COMPATIBLE;
 import static io.redtier.operator.rediscluster.follow.FollowReport.FOLLOWING;
 import static io.redtier.operator.status.StatusCondition.isFalse;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -129,6 +130,7 @@ public final class FollowStep {
         private final ClusterCredentials credentials;
         private final Context<RedisCluster> context;
         private final SourceCopy copy;
+        private final CopyAudit audit;
         private SourceStatus status;
         private ExternalRedis external;
         private Optional<StatusCondition> compatible = Optional.empty();
@@ -148,10 +150,14 @@ public final class FollowStep {
             this.context = context;
             this.status = status;
             this.copy = state.observation().copy().orElseGet(() -> new SourceCopy(List.of(), List.of(), false));
+            this.audit = new CopyAudit(
+                    cluster, records.get(), state.nodes(), context.getSecondaryResources(Pod.class), clock);
         }
 
         FollowReport run() {
             boolean wasStarted = isStarted();
+            audit.observeCopy(migration.read(state.nodes(), credentials));
+            storeAudit();
             try {
                 follow();
             } catch (FollowException e) {
@@ -162,11 +168,13 @@ public final class FollowStep {
                     notStarted();
                 }
             }
-            List<StatusCondition> conditions = new ArrayList<>(
-                    Stream.concat(compatible.stream(), Stream.of(following)).toList());
+            List<StatusCondition> conditions =
+                    new ArrayList<>(Stream.concat(compatible.stream(), Stream.of(audit.qualify(following)))
+                            .toList());
             Optional<Duration> retryAfter = Optional.of(IMMEDIATELY).filter(any -> isStarted() && !wasStarted);
             if (!ClusterSpec.isPaused(cluster)) {
-                PromotionStep.Outcome outcome = promotion.apply(cluster, external, copy, credentials, records, status);
+                PromotionStep.Outcome outcome =
+                        promotion.apply(cluster, external, copy, credentials, audit, records, status);
                 if (records.get().has(SourceRecord.PROMOTED_AT)) {
                     conditions.add(PromotionStep.result(records.get()));
                     return new FollowReport(conditions, records.get().applyTo(status), true, Optional.of(IMMEDIATELY));
@@ -174,7 +182,16 @@ public final class FollowStep {
                 outcome.condition().ifPresent(conditions::add);
                 retryAfter = retryAfter.or(outcome::retryAfter);
             }
+            storeAudit();
+            conditions.addAll(audit.conditions(records.get().has(SourceRecord.COPIED_AT)));
             return new FollowReport(conditions, records.get().applyTo(status), false, retryAfter);
+        }
+
+        private void storeAudit() {
+            SourceRecord audited = audit.addTo(records.get());
+            if (isStarted() && !audited.equals(records.get())) {
+                records.putIfOwned(audited);
+            }
         }
 
         private boolean isStarted() {
@@ -197,6 +214,7 @@ public final class FollowStep {
                     isStarted() && cluster.getSpec().getSource().getPromote() != null && status.getCopiedAt() != null
                             ? Optional.empty()
                             : Optional.of(checks.check(cluster, external, state.nodes(), credentials));
+            check.ifPresent(found -> audit.observeSource(found.settings()));
             compatible = check.map(SourceCheck::condition);
             if (isStarted() || start(check.orElseThrow())) {
                 relay(check);

@@ -10,6 +10,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.migration.CutOverProgress;
 import io.redtier.operator.migration.Migration;
+import io.redtier.operator.migration.PromotionGate;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
@@ -61,6 +62,7 @@ final class PromotionStep {
             ExternalRedis external,
             SourceCopy copy,
             ClusterCredentials credentials,
+            PromotionGate gate,
             RecordStore records,
             SourceStatus status) {
         String uid = cluster.getMetadata().getUid();
@@ -100,11 +102,13 @@ final class PromotionStep {
                 external,
                 copy.followers(),
                 credentials,
+                gate,
                 counters -> {
                     noCommitPending.remove(uid);
                     records.put(records.get()
                             .with(SourceRecord.PROMOTED_AT, now())
                             .with(SourceRecord.PROMOTION, promotion.name())
+                            .with(SourceRecord.RISKS, gate.risks().orElse(null))
                             .with(SourceRecord.WRITE_COUNTERS, counters.isEmpty() ? null : counters));
                 },
                 () -> promote(cluster, copy, credentials));
@@ -166,6 +170,9 @@ final class PromotionStep {
                         .orElse(
                                 forced
                                         ? "promoted by force; writes after status.source.lastInSyncAt may be lost"
+                                                + record.get(SourceRecord.RISKS)
+                                                        .map(risks -> "; " + risks)
+                                                        .orElse("")
                                         : "promoted with every write of the source"));
     }
 

@@ -48,6 +48,13 @@ public final class RecordStore {
                 .orElse(SourceRecord.EMPTY);
     }
 
+    /** Stores a record, unless another object has the name. {@link #put} reports that conflict. */
+    void putIfOwned(SourceRecord record) {
+        if (stored.stream().allMatch(map -> RelayObjects.isOwned(map, cluster))) {
+            put(record);
+        }
+    }
+
     /**
      * Stores a record, unless it is stored already.
      *

@@ -1,9 +1,15 @@
 package io.redtier.operator.rediscluster.follow;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.operator.migration.audit.CopyDamage;
+import io.redtier.operator.migration.audit.NodeDamage;
+import io.redtier.operator.migration.audit.ServerSettings;
 import io.redtier.operator.rediscluster.model.PromotionRecord;
 import io.redtier.relay.api.RelayStatus;
 import java.util.List;
@@ -30,6 +36,15 @@ record SourceRecord(Map<String, String> entries) {
     /** Present after a cut-over was canceled, because a node of the source may return with its fence. */
     static final String CUT_OVER_CANCELED_AT = "cut-over-canceled-at";
 
+    /** The Redis nodes that lack data, as a JSON object of {@link NodeDamage} by pod. */
+    static final String COPY_DAMAGE = "copy-damage";
+    /** The last known directives of the source's primaries, as a JSON array of objects. */
+    static final String SOURCE_SETTINGS = "source-settings";
+    /** One ID for each approved weakness of the settings, separated by spaces. */
+    static final String APPROVED_SETTINGS = "approved-settings";
+    /** What a forced promotion put at risk. */
+    static final String RISKS = "risks";
+
     /** A random value, which only serves to change the ConfigMap. */
     static final String ATTEMPT = "attempt";
 
@@ -42,6 +57,8 @@ record SourceRecord(Map<String, String> entries) {
     static final String PROMOTED_AT = PromotionRecord.KEY;
     /** Present once all Redis nodes have carried out the promotion. */
     static final String COMPLETED_AT = "completed-at";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     SourceRecord {
         entries = Map.copyOf(entries);
@@ -75,6 +92,39 @@ record SourceRecord(Map<String, String> entries) {
             record = memo == null ? record : record.with(memo(shard), memo);
         }
         return record;
+    }
+
+    CopyDamage damage() {
+        return new CopyDamage(get(COPY_DAMAGE)
+                .map(json -> parse(json, new TypeReference<Map<String, NodeDamage>>() {}))
+                .orElse(Map.of()));
+    }
+
+    List<ServerSettings> sourceSettings() {
+        return get(SOURCE_SETTINGS).stream()
+                .flatMap(json -> parse(json, new TypeReference<List<Map<String, String>>>() {}).stream())
+                .map(ServerSettings::new)
+                .toList();
+    }
+
+    private static <T> T parse(String json, TypeReference<T> type) {
+        try {
+            return JSON.readValue(json, type);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("the ConfigMap that records the source has an entry with invalid JSON", e);
+        }
+    }
+
+    List<String> approvedSettings() {
+        return get(APPROVED_SETTINGS).map(all -> List.of(all.split(" "))).orElse(List.of());
+    }
+
+    SourceRecord withAudit(CopyDamage damage, List<ServerSettings> source, List<String> approved) {
+        List<Map<String, String>> settings =
+                source.stream().map(ServerSettings::values).toList();
+        return with(COPY_DAMAGE, damage.nodes().isEmpty() ? null : Serialization.asJson(damage.nodes()))
+                .with(SOURCE_SETTINGS, settings.isEmpty() ? null : Serialization.asJson(settings))
+                .with(APPROVED_SETTINGS, approved.isEmpty() ? null : String.join(" ", approved));
     }
 
     /** Returns the slots of each shard of the source; empty outside Cluster mode. */

@@ -2,6 +2,9 @@ package io.redtier.operator.rediscluster.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.migration.audit.CopyDamage;
+import io.redtier.operator.migration.audit.CopyMemory;
+import io.redtier.operator.migration.audit.SettingsComparison;
 import io.redtier.operator.rediscluster.follow.FollowReport;
 import io.redtier.operator.rediscluster.status.ClusterEvents.NewEvent;
 import io.redtier.operator.status.Conditions;
@@ -19,10 +22,19 @@ final class SourceEvents {
 
     private static final Set<String> NORMAL = Set.of("DryRun", "Copying");
 
+    /** Conditions that produce an Event only when they become false. */
+    private static final List<String> AUDITS = List.of(CopyDamage.TYPE, CopyMemory.TYPE, SettingsComparison.TYPE);
+
     private SourceEvents() {}
 
     static List<NewEvent> between(RedisClusterStatus before, RedisClusterStatus now) {
-        return Stream.of(FollowReport.COMPATIBLE, FollowReport.FOLLOWING, FollowReport.PROMOTED, FollowReport.FENCED)
+        return Stream.concat(
+                        Stream.of(
+                                FollowReport.COMPATIBLE,
+                                FollowReport.FOLLOWING,
+                                FollowReport.PROMOTED,
+                                FollowReport.FENCED),
+                        AUDITS.stream())
                 .flatMap(type -> Conditions.find(now.getConditions(), type).stream())
                 .filter(condition -> Conditions.find(before.getConditions(), condition.getType())
                         .filter(earlier -> earlier.getReason().equals(condition.getReason()))
@@ -32,7 +44,7 @@ final class SourceEvents {
     }
 
     private static Optional<NewEvent> event(Condition condition) {
-        if (condition.getStatus().equals("True")) {
+        if (condition.getStatus().equals("True") && !AUDITS.contains(condition.getType())) {
             return Optional.of(ClusterEvents.normal(condition.getType(), condition.getMessage()));
         }
         return condition.getStatus().equals("False") && !SILENT.contains(condition.getReason())

@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.migration.Migration;
+import io.redtier.operator.migration.audit.CopyDamage;
 import io.redtier.operator.rediscluster.follow.FollowReport;
 import io.redtier.operator.status.Conditions;
 import java.util.List;
@@ -25,6 +26,10 @@ final class SourceMeters {
             "redtier.rediscluster.source.unapplied",
             "bytes",
             "Bytes of the source's replication stream that the copy has not applied");
+    private final Series diverged = new Series(
+            "redtier.rediscluster.source.diverged",
+            null,
+            "1 if the copy lacks writes that it could not apply or keys that it evicted, otherwise 0");
     private final Series writable = new Series(
             "redtier.rediscluster.source.writable",
             null,
@@ -44,6 +49,8 @@ final class SourceMeters {
                 Optional.ofNullable(status.getSource()).filter(source -> source.getPromotedAt() == null);
         lagSeconds.set(following.map(SourceStatus::getLagSeconds));
         lagBytes.set(following.map(SourceStatus::getLagBytes));
+        diverged.set(Conditions.find(status.getConditions(), CopyDamage.TYPE)
+                .map(intact -> "False".equals(intact.getStatus()) ? 1L : 0L));
         Optional<Condition> fenced = Conditions.find(status.getConditions(), FollowReport.FENCED);
         // After WritesStopped, the user has vouched for a source without a fence. After Force, it was thought gone.
         boolean forced = status.getSource() != null && status.getSource().getPromotion() == Promotion.Force;
@@ -55,7 +62,7 @@ final class SourceMeters {
     }
 
     synchronized void remove() {
-        List.of(lagSeconds, lagBytes, writable, unchecked).forEach(series -> series.set(Optional.empty()));
+        List.of(lagSeconds, lagBytes, diverged, writable, unchecked).forEach(series -> series.set(Optional.empty()));
     }
 
     private final class Series {

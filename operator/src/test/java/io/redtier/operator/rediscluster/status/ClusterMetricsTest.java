@@ -56,11 +56,13 @@ class ClusterMetricsTest {
         status.setSource(new SourceStatus());
         status.getSource().setLagSeconds(0L);
         status.getSource().setLagBytes(0L);
-        status.setConditions(List.of(new ConditionBuilder()
-                .withType("SourceFenced")
-                .withStatus("True")
-                .withReason("WritesRejected")
-                .build()));
+        status.setConditions(List.of(
+                new ConditionBuilder()
+                        .withType("SourceFenced")
+                        .withStatus("True")
+                        .withReason("WritesRejected")
+                        .build(),
+                new ConditionBuilder().withType("CopyIntact").withStatus("True").build()));
         new TopologyMetrics(prometheus).update(cluster("shop"), status, Set.of(), Instant.EPOCH);
         new DiscardReport(new ClusterMemory(), null, prometheus).update(cluster("shop"), List.of());
 

@@ -26,6 +26,8 @@ class SourceMetersTest {
                 .containsExactlyInAnyOrder(
                         "redtier_rediscluster_source_lag_seconds{name=\"shop\",} 7.0",
                         "redtier_rediscluster_source_unapplied_bytes{name=\"shop\",} 9.0");
+        assertThat(series("{conditions: [{type: CopyIntact, status: 'False'}]}"))
+                .containsExactly("redtier_rediscluster_source_diverged{name=\"shop\",} 1.0");
         assertThat(series(promoted.replace("REASON", "NotFenced")))
                 .contains("redtier_rediscluster_source_writable{name=\"shop\",} 0.0");
         assertThat(series(promoted.replace("REASON", "SourceWritten")))
