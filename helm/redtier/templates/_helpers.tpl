@@ -122,4 +122,12 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
   value: {{ join "," .Values.injection.trustedProxies | default "none" | quote }}
 - name: REDTIER_INJECTION_LOG_FORMAT
   value: {{ .Values.injection.logFormat | default "Text" }}
+{{- with .Values.injection.httpsProxy }}
+- name: REDTIER_INJECTION_HTTPS_PROXY
+  value: {{ . | quote }}
+{{- end }}
+{{- with .Values.injection.noProxy }}
+- name: REDTIER_INJECTION_NO_PROXY
+  value: {{ . | quote }}
+{{- end }}
 {{- end }}

@@ -61,6 +61,12 @@ public interface InjectionSettings {
         Json
     }
 
+    /** The proxy through which sidecars and rate limit services download signing keys. */
+    Optional<String> httpsProxy();
+
+    /** The hosts that are reached without that proxy, separated by commas. */
+    Optional<String> noProxy();
+
     /** Whether pods that were started without their sidecar are evicted, one at a time, unless they say otherwise. */
     @WithDefault("false")
     boolean evictWithoutSidecar();

@@ -25,6 +25,7 @@ import io.redtier.operator.mesh.MeshSettings;
 import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.webhook.InjectionSettings;
+import io.redtier.operator.webhook.ProxyEnvironment;
 import io.redtier.operator.webhook.SidecarImage;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
@@ -118,6 +119,7 @@ final class ServiceDeployment {
         ContainerBuilder container = SidecarImage.container(RateLimitService.COMPONENT, injection)
                 .withArgs("ratelimit")
                 .withEnv(new EnvVar("REDTIER_LOG_FORMAT", injection.logFormat().name(), null))
+                .addAllToEnv(ProxyEnvironment.of(injection))
                 .withPorts(
                         port("http", RateLimitService.HTTP_PORT),
                         port("grpc", RateLimitService.GRPC_PORT),
