@@ -80,6 +80,11 @@ injection:
   trustedProxies: []
   # Log format of the sidecars: Text, or Json for one JSON object per line, like the operator's log.
   logFormat: Text
+  # HTTPS_PROXY of the sidecars and rate limit services, which download the signing keys of token issuers through this
+  # proxy, such as http://proxy.example.com:3128. Anyone who can read these pods can read credentials in the URL.
+  httpsProxy: ""
+  # Their NO_PROXY: the domains and networks that are reached directly, such as "corp.example.com,10.0.0.0/8".
+  noProxy: ""
 
 # Runs the operator pods on the host network, for clusters whose API server cannot reach the webhook at a pod address,
 # such as EKS with an overlay network plugin; see docs/platforms.md.

@@ -281,7 +281,7 @@ spec:
                   header:
                     default: Authorization
                     description: 'The request header that carries the token, with
-                      or without the scheme Bearer. Default: Authorization.'
+                      or without the scheme Bearer or DPoP. Default: Authorization.'
                     maxLength: 64
                     minLength: 1
                     pattern: ^[A-Za-z0-9!#$%&*+.^_|~-]+$
@@ -294,7 +294,8 @@ spec:
                       properties:
                         audiences:
                           description: The values that identify your API. The claim
-                            aud must contain one of them.
+                            aud must contain one of them. If a token has no aud, its
+                            claim client_id must be one of them.
                           items:
                             maxLength: 512
                             minLength: 1
@@ -461,8 +462,9 @@ spec:
                           secret:
                             description: 'Set to true if the value is a credential,
                               such as an API key. Redis keys, top keys and logs then
-                              contain only its SHA-256 hash. Changing this field starts
-                              new counters. Default: false.'
+                              contain only its SHA-256 hash, and the sidecar''s response
+                              cache treats a secret header like Authorization. Changing
+                              this field starts new counters. Default: false.'
                             type: boolean
                         required:
                         - from

@@ -31,6 +31,7 @@ public final class Checker {
     private static final long LONGEST_STEP_MILLIS = 1_000;
 
     private final Vertx vertx;
+    private final WorkerExecutor workers;
     private final RateLimiter limiter;
     private final Supplier<ActiveRoutes> routes;
     private final CallStatistics statistics;
@@ -40,7 +41,7 @@ public final class Checker {
 
     private record PendingCheck(StartedCheck started, int units, BooleanSupplier abandoned, Promise<Verdict> verdict) {}
 
-    private record Outcome(Verdict verdict, long delayMillis) {}
+    private record Outcome(Verdict verdict, long delayMillis, Decision decision) {}
 
     public Checker(
             Vertx vertx,
@@ -51,6 +52,7 @@ public final class Checker {
             CheckBudget budget,
             Probes probes) {
         this.vertx = vertx;
+        this.workers = workers;
         this.limiter = limiter;
         this.routes = routes;
         this.statistics = statistics;
@@ -165,7 +167,8 @@ public final class Checker {
         Problem problem = decision.allowed() ? null : Problem.of(RateLimitProblem.of(decision));
         return new Outcome(
                 new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket),
-                decision.delay().toMillis());
+                decision.delay().toMillis(),
+                decision);
     }
 
     private void complete(PendingCheck check, Outcome outcome) {
@@ -180,7 +183,8 @@ public final class Checker {
             statistics.count(Result.ALLOWED);
             completeAfter(outcome.delayMillis, check, outcome.verdict);
         } else {
-            finish(check, rejectOverloaded());
+            workers.executeBlocking(() -> limiter.refund(outcome.decision), false)
+                    .onComplete(refunded -> finish(check, rejectOverloaded()));
         }
     }
 
