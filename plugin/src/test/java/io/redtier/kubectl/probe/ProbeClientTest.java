@@ -36,16 +36,21 @@ class ProbeClientTest {
         keytool.addAll(List.of("-genkeypair -alias a -keyalg EC -dname CN=shop -ext san=dns:shop.test".split(" ", -1)));
         keytool.addAll(List.of("-storepass", PASSWORD));
         assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
-        byte[] certificate = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()).getCertificate("a").getEncoded();
+        byte[] certificate = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray())
+                .getCertificate("a")
+                .getEncoded();
         ca = Files.writeString(
                 directory.resolve("ca.pem"),
-                "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(certificate) + "\n-----END CERTIFICATE-----\n");
+                "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(certificate)
+                        + "\n-----END CERTIFICATE-----\n");
         vertx = Vertx.vertx();
         PfxOptions key = new PfxOptions().setPath(store.toString()).setPassword(PASSWORD);
-        int port = vertx.createHttpServer(new HttpServerOptions().setSsl(true).setSni(true).setKeyCertOptions(key))
+        int port = vertx.createHttpServer(
+                        new HttpServerOptions().setSsl(true).setSni(true).setKeyCertOptions(key))
                 .requestHandler(request -> request.response()
                         .setStatusCode(429)
-                        .end(request.connection().indicatedServerName() + " " + request.getHeader("Host") + " " + request.getHeader("X-Key")))
+                        .end(request.connection().indicatedServerName() + " " + request.getHeader("Host") + " "
+                                + request.getHeader("X-Key")))
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -72,7 +77,9 @@ class ProbeClientTest {
 
     @Test
     void sendsNothingToAServerWithAnotherCaOrName() {
-        assertThatThrownBy(() -> get("https://shop.test", null)).isInstanceOf(PluginFailure.class).hasMessageContaining("--cacert");
+        assertThatThrownBy(() -> get("https://shop.test", null))
+                .isInstanceOf(PluginFailure.class)
+                .hasMessageContaining("--cacert");
         assertThatThrownBy(() -> get("https://other.test", ca)).isInstanceOf(PluginFailure.class);
     }
 }

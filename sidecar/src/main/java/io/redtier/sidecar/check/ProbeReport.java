@@ -35,6 +35,7 @@ public record ProbeReport(
 
     /** Returns false if the routes of a policy, given as {@code <namespace>/<name>}, certainly do not match. */
     public boolean mayMatch(String policy) {
-        return policies.contains(MORE) || policies.contains(policy.substring(0, Math.min(policy.length(), TEXT_LENGTH)));
+        return policies.contains(MORE)
+                || policies.contains(policy.substring(0, Math.min(policy.length(), TEXT_LENGTH)));
     }
 }

@@ -111,6 +111,7 @@ public final class Probes {
     }
 
     private static String shortened(String text) {
-        return text.substring(0, Math.min(text.length(), ProbeReport.TEXT_LENGTH)).replaceAll("[^ -~]|[\"\\\\]", "?");
+        return text.substring(0, Math.min(text.length(), ProbeReport.TEXT_LENGTH))
+                .replaceAll("[^ -~]|[\"\\\\]", "?");
     }
 }
