@@ -15,6 +15,14 @@ imagePullSecrets: []
 # install the CRDs.
 watchNamespaces: []
 
+# The addresses that the operator, its relays and its backup Jobs may connect to when a user has named them, as in an
+# ExternalRedis or an S3 endpoint. The most specific CIDR block decides. Link-local addresses are denied by default.
+# See docs/security.md.
+egress:
+  # If not empty, all other addresses are denied. Example: [10.20.0.0/16]
+  allowedCidrs: []
+  deniedCidrs: []
+
 # Whether to create two aggregated ClusterRoles that extend the built-in roles view, edit and admin to RedisClusters and
 # policies. They are not created when watchNamespaces is set; see docs/install.md.
 aggregateClusterRoles: true

@@ -83,6 +83,12 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 - name: REDTIER_REDISCLUSTER_OPERATOR_NETWORKS
   value: {{ join "," .Values.hostNetwork.nodeCidrs | quote }}
 {{- end }}
+{{- $egress := (.Values.egress | default dict).allowedCidrs | default list }}
+{{- range (.Values.egress | default dict).deniedCidrs }}{{ $egress = append $egress (printf "!%s" .) }}{{ end }}
+{{- with $egress }}
+- name: REDTIER_EGRESS
+  value: {{ join "," . | quote }}
+{{- end }}
 {{- with .Values.redisImagePullSecrets }}
 - name: REDTIER_REDISCLUSTER_IMAGE_PULL_SECRETS
   value: {{ include "redtier.names" . | quote }}

@@ -1,5 +1,6 @@
 package io.redtier.backup;
 
+import io.redtier.runtime.document.AddressRule;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.backup.BackupConfig.Destination;
 import io.redtier.backup.Manifest.Shard;
@@ -56,7 +57,7 @@ public final class Backup {
             BackupConfig config = BackupConfig.from(environment);
             Backup backup = new Backup(
                     config,
-                    storage(config.destination()),
+                    storage(config.destination(), AddressRule.parse(environment.getOrDefault(AddressRule.VARIABLE, ""))),
                     RedisCredentials.in(
                             Path.of(environment.getOrDefault("REDTIER_FILES", "/etc/redtier")), config.certified()),
                     environment.getOrDefault("REDTIER_LISTEN_HOST", "0.0.0.0"),
@@ -81,9 +82,9 @@ public final class Backup {
         }
     }
 
-    private static BackupStorage storage(Destination destination) throws IOException {
+    private static BackupStorage storage(Destination destination, AddressRule addresses) throws IOException {
         return destination.folder() == null
-                ? S3Storage.of(destination)
+                ? S3Storage.of(destination, addresses)
                 : new DirectoryStorage(Path.of(destination.folder()));
     }
 

@@ -3,6 +3,7 @@ package io.redtier.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.document.AddressRule;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.redtier.backup.BackupConfig.Destination;
@@ -86,6 +87,15 @@ class S3StorageIT {
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("the certificate of the object store is not trusted")
                 .hasMessageContaining("s3.caSecretRef");
+    }
+
+    @Test
+    void doesNotUseAnEndpointThatTheAddressRuleDenies() throws IOException {
+        Destination bucket = server.destination(S3Server.BUCKET);
+
+        assertThatThrownBy(() -> S3Storage.of(bucket, AddressRule.parse("!127.0.0.1")).write("denied/file", out -> out.write(1)))
+                .hasMessageContaining("s3.endpoint: 127.0.0.1 is not an allowed address");
+        assertThat(S3Storage.of(bucket).list("denied", "")).isEmpty();
     }
 
     @Test

@@ -25,6 +25,9 @@ public interface OperatorConfig {
     /** The namespaces that the operator looks after, separated by commas; without a value all. */
     Optional<List<String>> watchNamespaces();
 
+    /** The addresses that users may make the operator connect to, as {@code AddressRule.parse} reads them. */
+    Optional<String> egress();
+
     /** How RedisClusters are watched. */
     interface RedisClusterSettings {
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.backup;
 
+import io.redtier.runtime.document.AddressRule;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -203,6 +204,7 @@ final class BackupContainer {
         List<EnvVar> all = new ArrayList<>();
         all.add(new EnvVar("REDTIER_BACKUP", configuration, null));
         all.add(new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null));
+ settings.egress().ifPresent(rule -> all.add(new EnvVar(AddressRule.VARIABLE, rule, null)));
         s3().map(S3Destination::getSecretRef).ifPresent(secret -> {
             all.add(new EnvVar("AWS_EC2_METADATA_DISABLED", "true", null));
             CREDENTIALS.forEach(name -> all.add(new EnvVarBuilder()

@@ -22,8 +22,11 @@ final class BoundedSockets extends DefaultJedisSocketFactory {
 
     private static final Duration LONGEST_REPLY = Duration.ofSeconds(10);
 
-    BoundedSockets(HostAndPort node, JedisClientConfig config) {
+    private final SocketRules rules;
+
+    BoundedSockets(HostAndPort node, JedisClientConfig config, SocketRules rules) {
         super(node, config);
+        this.rules = rules;
     }
 
     @Override
@@ -31,12 +34,11 @@ final class BoundedSockets extends DefaultJedisSocketFactory {
         Socket socket = super.createSocket();
         try {
             // A name may lead elsewhere than when it was checked. Nothing of a user or password has been said yet.
-            if (MachineAddresses.contain(socket.getInetAddress())) {
-                socket.close();
-                throw new JedisConnectionException(
-                        socket.getInetAddress().getHostAddress() + " is not an allowed Redis address");
-            }
-            return new Bounded(socket, new BoundedReplies(socket.getInputStream(), LARGEST_REPLY, LONGEST_REPLY));
+            try {
+ rules.addressCheck().accept(socket.getInetAddress());
+ } catch (RuntimeException e) { socket.close(); throw e; }
+ InputStream in = rules.shortensStrings() ? new ShortenedStrings(socket.getInputStream(), LONGEST_REPLY) : socket.getInputStream();
+ return new Bounded(socket, new BoundedReplies(in, LARGEST_REPLY, LONGEST_REPLY));
         } catch (IOException e) {
             throw new JedisConnectionException(e);
         }

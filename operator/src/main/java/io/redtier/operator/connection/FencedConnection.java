@@ -16,8 +16,7 @@ public final class FencedConnection extends Connection {
     /** Null while the connection is opened, which takes commands as well. */
     private final Fence fence;
 
-    private FencedConnection(HostAndPort node, JedisClientConfig config, Fence fence) {
-        super(new BoundedSockets(node, config), config);
+    private FencedConnection(HostAndPort node, JedisClientConfig config, Fence fence, SocketRules rules) { super(new BoundedSockets(node, config, rules), config);
         this.fence = fence;
     }
 
@@ -28,8 +27,11 @@ public final class FencedConnection extends Connection {
      * @throws redis.clients.jedis.exceptions.JedisException if the node does not answer in time or refuses the password
      */
     public static Jedis open(HostAndPort node, JedisClientConfig config, Fence fence) {
-        require(fence, node);
-        return new Jedis(new FencedConnection(node, config, fence));
+        return open(node, config, fence, SocketRules.POD);
+ }
+
+ static Jedis open(HostAndPort node, JedisClientConfig config, Fence fence, SocketRules rules) {
+ require(fence, node); return new Jedis(new FencedConnection(node, config, fence, rules));
     }
 
     @Override

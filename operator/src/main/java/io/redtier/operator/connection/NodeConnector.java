@@ -1,5 +1,9 @@
 package io.redtier.operator.connection;
 
+import java.util.stream.Stream;
+import java.net.UnknownHostException;
+import java.net.InetAddress;
+import io.redtier.runtime.document.AddressRule;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.runtime.tls.NodeSocketFactory;
@@ -23,14 +27,16 @@ public class NodeConnector {
 
     private final Duration connectTimeout;
     private final Duration readTimeout;
-    private final Fence fence;
+    private final Fence fence; private final AddressRule addresses; private final ServerGuard guard;
 
-    @Inject
-    public NodeConnector(OperatorConfig config, Fence fence) {
-        this(config.redis().connectTimeout(), config.redis().readTimeout(), fence);
-    }
+    @Inject public NodeConnector(OperatorConfig config, Fence fence, ServerGuard guard) { this(config.redis().connectTimeout(), config.redis().readTimeout(), fence, AddressRule.parse(config.egress().orElse("")), guard); }
 
-    public NodeConnector(Duration connectTimeout, Duration readTimeout, Fence fence) {
+ public NodeConnector(OperatorConfig config, Fence fence) { this(config, fence, ServerGuard.NONE); }
+
+ public NodeConnector(Duration connectTimeout, Duration readTimeout, Fence fence) { this(connectTimeout, readTimeout, fence, AddressRule.DEFAULT, ServerGuard.NONE); }
+
+ private NodeConnector(Duration connectTimeout, Duration readTimeout, Fence fence, AddressRule addresses, ServerGuard guard) {
+ this.addresses = addresses; this.guard = guard;
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         this.fence = fence;
@@ -46,20 +52,53 @@ public class NodeConnector {
      * @throws IllegalStateException if this process may not act
      */
     public Jedis open(HostAndPort node, String user, String password, Transport transport) {
+ return open(node, user, password, transport, rules(transport));
+ }
+
+ /** Opens a connection on which long key names arrive shortened; see {@link ShortenedStrings}. */
+ public Jedis openForScan(HostAndPort node, String user, String password, Transport transport) {
+ return open(node, user, password, transport, rules(transport).shorteningStrings());
+ }
+
+ private SocketRules rules(Transport transport) {
+ return transport.requester().map(requester -> new SocketRules(address -> check(requester, address), false)).orElse(SocketRules.POD);
+ }
+
+ private void check(Requester requester, InetAddress address) {
+ try { addresses.require(address); } catch (AddressRule.DeniedException e) {
+ throw new ConnectionDeniedException("AddressNotAllowed", e.getMessage());
+ }
+ guard.checkAddress(requester, address);
+ }
+
+ /** Every connection is checked, because a name or a proxy can lead to another server each time. */
+ private Jedis open(HostAndPort node, String user, String password, Transport transport, SocketRules rules) {
+ if (transport.requester().isEmpty()) { return logIn(node, user, password, transport, rules); }
+ try {
+ Stream.of(InetAddress.getAllByName(node.getHost())).forEach(rules.addressCheck());
+ } catch (UnknownHostException e) { throw new JedisConnectionException("cannot resolve " + node.getHost(), e); }
+ Jedis jedis = logIn(node, user, password, transport, rules);
+ try {
+ guard.checkServer(transport.requester().get(), jedis.info("server"));
+ return jedis;
+ } catch (RuntimeException e) { jedis.close(); throw e; }
+ }
+
+ private Jedis logIn(HostAndPort node, String user, String password, Transport transport, SocketRules rules) {
         if (transport.tls().isEmpty()) {
-            return connect(node, config(user, password, Optional.empty()), true);
+            return connect(node, config(user, password, Optional.empty()), rules, true);
         }
         if (transport.plain()) {
             // First: a server without TLS waits for the rest of what it does not understand.
             try {
-                return connect(node, config(user, password, Optional.empty()), false);
+                return connect(node, config(user, password, Optional.empty()), rules, false);
             } catch (JedisConnectionException e) {
                 if (!ConnectionRefusal.isClosed(e)) {
                     throw e;
                 }
             }
         }
-        return connect(node, config(user, password, transport.tls()), false);
+        return connect(node, config(user, password, transport.tls()), rules, false);
     }
 
     /**
@@ -80,8 +119,8 @@ public class NodeConnector {
     }
 
     /** @param explains whether a server that closes the connection is asked once more why */
-    private Jedis connect(HostAndPort node, DefaultJedisClientConfig config, boolean explains) {
-        Jedis jedis = FencedConnection.open(node, config, fence);
+    private Jedis connect(HostAndPort node, DefaultJedisClientConfig config, SocketRules rules, boolean explains) {
+        Jedis jedis = FencedConnection.open(node, config, fence, rules);
         try {
             jedis.connect();
             return jedis;

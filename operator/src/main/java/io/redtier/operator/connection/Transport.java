@@ -7,11 +7,12 @@ import java.util.Optional;
  *
  * @param plain whether some may speak without TLS
  * @param tls how they are known, where some may speak with it
+ * @param requester present if a user has chosen the addresses, so that every connection must be checked
  */
-public record Transport(boolean plain, Optional<Tls> tls) {
+public record Transport(boolean plain, Optional<Tls> tls, Optional<Requester> requester) {
 
     /** Without TLS. */
-    public static final Transport PLAIN = new Transport(true, Optional.empty());
+    public static final Transport PLAIN = new Transport(true, Optional.empty(), Optional.empty());
 
     /**
      * What the certificate of a node is verified by.
@@ -30,11 +31,16 @@ public record Transport(boolean plain, Optional<Tls> tls) {
 
     /** With TLS alone. */
     public static Transport tls(String authorities, String host, String identity) {
-        return new Transport(false, Optional.of(new Tls(authorities, host, identity)));
+        return new Transport(false, Optional.of(new Tls(authorities, host, identity)), Optional.empty());
     }
 
     /** The same, where some nodes may not speak it. */
     public Transport orPlain() {
-        return new Transport(true, tls);
+        return new Transport(true, tls, requester);
+    }
+
+    /** Returns the same transport for connections on behalf of an ExternalRedis. */
+    public Transport onBehalfOf(Requester external) {
+        return new Transport(plain, tls, Optional.of(external));
     }
 }

@@ -47,7 +47,7 @@ record Discovery(Servers servers, boolean anyVersion) {
                     case Cluster -> ofCluster(data(endpoint, access));
                 };
             } catch (Obstacle e) {
-                first = first == null ? e : first;
+                first = first == null || e.reason().equals(ManagedServers.NOT_ALLOWED) ? e : first;
             } catch (JedisException e) {
                 first = first == null ? new Obstacle("Refused", endpoint + ": " + e.getMessage()) : first;
             }

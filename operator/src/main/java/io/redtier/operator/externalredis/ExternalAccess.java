@@ -1,5 +1,6 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.operator.connection.Requester;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.SecretRef;
 import io.redtier.crds.externalredis.ExternalAddresses;
@@ -99,7 +100,7 @@ public record ExternalAccess(
                         ExternalAddresses.host(ExternalAddresses.endpoints(spec).get(0)),
                         certificates.getOrDefault(CERTIFICATE, "") + certificates.getOrDefault(KEY, ""));
             }
-            return new ExternalAccess(redis, sentinels, Map.copyOf(certificates), transport, List.copyOf(problems));
+            return new ExternalAccess(redis, sentinels, Map.copyOf(certificates), transport.onBehalfOf(new Requester(namespace, spec.getAccess())), List.copyOf(problems));
         }
 
         private Optional<Login> login(String field, LoginSecretRef ref) {

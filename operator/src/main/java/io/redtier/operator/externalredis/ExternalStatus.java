@@ -31,7 +31,9 @@ final class ExternalStatus {
 
     /** What a look has found; what it could not find stays as it was last. */
     static ExternalRedisStatus of(ExternalRedis external, Look look, Instant now) {
-        ExternalRedisStatus before = Optional.ofNullable(external.getStatus()).orElseGet(ExternalRedisStatus::new);
+        ExternalRedisStatus stored = Optional.ofNullable(external.getStatus()).orElseGet(ExternalRedisStatus::new);
+ // What the operator has learned about another tenant's Redis must not stay, and without nodes no policy uses it.
+ ExternalRedisStatus before = look.isDenied() ? new ExternalRedisStatus() : stored;
         ExternalRedisStatus status = new ExternalRedisStatus();
         boolean seen = !look.nodes().isEmpty();
         Optional<ServerInfo> info = worst(look.infos());
@@ -57,7 +59,7 @@ final class ExternalStatus {
                 .flatMap(server -> EndOfSupport.ofExternal(server, now))
                 .ifPresent(conditions::add);
         status.setConditions(Conditions.merge(
-                before.getConditions(), conditions, external.getMetadata().getGeneration(), now));
+                stored.getConditions(), conditions, external.getMetadata().getGeneration(), now));
         status.setObservedGeneration(external.getMetadata().getGeneration());
         status.setDetails(Brief.details(conditions));
         return status;

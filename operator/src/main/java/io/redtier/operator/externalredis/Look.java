@@ -25,7 +25,10 @@ record Look(
         Optional<String> refusal,
         List<String> changes) {
 
-    static Look failed(Obstacle obstacle) {
+    /** Returns whether the server is a RedisCluster that does not allow this ExternalRedis. */
+ boolean isDenied() { return obstacle.filter(found -> found.reason().equals(ManagedServers.NOT_ALLOWED)).isPresent(); }
+
+ static Look failed(Obstacle obstacle) {
         return new Look(
                 Optional.of(obstacle),
                 List.of(),

@@ -1,6 +1,5 @@
 package io.redtier.operator.externalredis;
 
-import io.redtier.operator.connection.MachineAddresses;
 import io.redtier.operator.externalredis.Servers.Target;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -38,7 +37,12 @@ final class Refusals {
         return new Obstacle("Refused", target.address() + " denies the operator access: " + words);
     }
 
-    static Obstacle ofConnection(Target target, Throwable failure) {
+    static Obstacle ofUnknownHost(Target target) {
+ return new Obstacle("Unreachable", target.address() + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
+ + " pods can resolve");
+ }
+
+ static Obstacle ofConnection(Target target, Throwable failure) {
         if (isOfCertificate(failure)) {
             boolean given = target.transport()
                     .tls()
@@ -98,16 +102,6 @@ final class Refusals {
 
     static boolean isOfCertificate(Throwable failure) {
         return causes(failure).anyMatch(CertificateException.class::isInstance);
-    }
-
-    static void requireForeign(String address, InetAddress ip) throws Obstacle {
-        if (MachineAddresses.contain(ip)) {
-            throw new Obstacle(
-                    "AddressNotAllowed",
-                    address + " resolves to " + ip.getHostAddress()
-                            + ", which is not an allowed Redis address; use the address of a server that pods"
-                            + " can reach");
-        }
     }
 
     private static Throwable root(Throwable failure) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.operator.connection.ConnectionDeniedException;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
@@ -44,7 +45,6 @@ public class Servers {
      * @throws Obstacle if that fails
      */
     Jedis open(Target target) throws Obstacle {
-        requireForeign(target.address());
         try {
             Jedis jedis = connector.open(
                     HostAndPort.from(target.address()),
@@ -58,29 +58,18 @@ public class Servers {
                 jedis.close();
                 throw e;
             }
-        } catch (JedisDataException e) {
+        } catch (ConnectionDeniedException e) {
+ throw new Obstacle(e.reason(), target.address() + ": " + e.getMessage());
+ } catch (JedisDataException e) {
             throw Refusals.ofLogin(target, String.valueOf(e.getMessage()));
         } catch (JedisConnectionException e) {
             throw unreachable(target, e);
         }
     }
 
-    /** The services of a machine and of its cloud are there, and no Redis. */
-    private static void requireForeign(String address) throws Obstacle {
-        try {
-            for (InetAddress ip : InetAddress.getAllByName(ExternalAddresses.host(address))) {
-                Refusals.requireForeign(address, ip);
-            }
-        } catch (UnknownHostException e) {
-            throw new Obstacle(
-                    "Unreachable",
-                    address + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
-                            + " pods can resolve");
-        }
-    }
-
     private Obstacle unreachable(Target target, JedisConnectionException failure) {
-        if (Refusals.isTimeoutOfConnecting(failure)) {
+        if (failure.getCause() instanceof UnknownHostException) { return Refusals.ofUnknownHost(target); }
+ if (Refusals.isTimeoutOfConnecting(failure)) {
             return Refusals.ofConnection(target, failure);
         }
         boolean encrypted = target.transport().tls().isPresent();
@@ -98,12 +87,14 @@ public class Servers {
         return Refusals.ofConnection(target, failure);
     }
 
-    /** Whether anything of the protocol comes back; nothing but PING is said, and no password. */
+    /** Whether anything of the protocol comes back; no password is sent. */
     private boolean speaks(Target target, Transport transport) {
-        try (Jedis jedis = connector.open(HostAndPort.from(target.address()), null, null, transport)) {
+        Transport checked = target.transport().requester().map(transport::onBehalfOf).orElse(transport);
+ try (Jedis jedis = connector.open(HostAndPort.from(target.address()), null, null, checked)) {
             jedis.ping();
             return true;
-        } catch (JedisDataException e) {
+        } catch (ConnectionDeniedException e) { return false;
+ } catch (JedisDataException e) {
             return true;
         } catch (JedisConnectionException e) {
             return transport.tls().isPresent() && Refusals.isOfTls(e);

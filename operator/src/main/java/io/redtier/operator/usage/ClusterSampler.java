@@ -65,7 +65,7 @@ public final class ClusterSampler {
 
     private ClusterUsage round(
             NodeSampler node, String address, Primaries primaries, KeyOwners owners, int keysPerSecond) {
-        try (Jedis redis = connector.open(
+        try (Jedis redis = connector.openForScan(
                 HostAndPort.from(address), primaries.user(), primaries.password(), primaries.transport())) {
             return node.round(redis, owners, keysPerSecond, clock.instant());
         } catch (InterruptedException e) {

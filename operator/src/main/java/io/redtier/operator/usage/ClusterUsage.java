@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * The estimates for one or several primaries of a Redis. Immutable.
  *
  * @param representative whether enough keys were measured to conclude that an owner uses little memory
+ * @param longNames how many keys have a name that is too long to measure them
  */
 public record ClusterUsage(
         Instant sampledAt,
@@ -21,7 +22,7 @@ public record ClusterUsage(
         Memory memory,
         Detail detail,
         boolean representative,
-        List<UsageAdvice> advice) {
+        List<UsageAdvice> advice, long longNames) {
 
     /**
      * The memory of the servers, including overhead.
@@ -40,7 +41,7 @@ public record ClusterUsage(
 
     /** Returns the result for a server that does not allow a scan. */
     static ClusterUsage rejected(Instant now) {
-        return new ClusterUsage(now, Map.of(), Map.of(), new Memory(0, 0, 0), Detail.NOTHING, false, List.of());
+        return new ClusterUsage(now, Map.of(), Map.of(), new Memory(0, 0, 0), Detail.NOTHING, false, List.of(), 0);
     }
 
     /** Adds the estimates of another shard. */
@@ -61,8 +62,7 @@ public record ClusterUsage(
                         memory.maxBytes + other.memory.maxBytes,
                         Math.max(memory.fullest, other.memory.fullest)),
                 isSized() ? other.detail : detail,
-                representative && other.representative,
-                List.of());
+                representative && other.representative, List.of(), longNames + other.longNames);
     }
 
     /** Attributes the keys of owners that no longer exist to nobody. */
@@ -76,16 +76,16 @@ public record ClusterUsage(
                     amount,
                     Amount::plus);
         });
-        return new ClusterUsage(sampledAt, kept, biggest, memory, detail, representative, advice);
+        return new ClusterUsage(sampledAt, kept, biggest, memory, detail, representative, advice, longNames);
     }
 
     /** Returns the same estimates, marked as possibly lacking a shard. */
     public ClusterUsage asIncomplete() {
-        return new ClusterUsage(sampledAt, owners, biggest, memory, detail, false, advice);
+        return new ClusterUsage(sampledAt, owners, biggest, memory, detail, false, advice, longNames);
     }
 
     public ClusterUsage withAdvice(List<UsageAdvice> newAdvice) {
-        return new ClusterUsage(sampledAt, owners, biggest, memory, detail, representative, newAdvice);
+        return new ClusterUsage(sampledAt, owners, biggest, memory, detail, representative, newAdvice, longNames);
     }
 
     /** Returns whether the amounts include memory, and not only numbers of keys. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.usage;
 
+import io.redtier.operator.connection.ShortenedStrings;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.crds.usage.KeyUsage;
 import io.redtier.crds.usage.NamespaceUsage;
@@ -84,7 +85,8 @@ final class ClusterUsageStatuses {
         return switch (usage.detail()) {
             case NOTHING -> "keys cannot be sampled: allow the operator's user to run INFO, DBSIZE and SCAN";
             case COUNTS -> "only keys are counted, because the server does not allow MEMORY USAGE on all keys";
-            case SIZES -> null;
+            case SIZES -> usage.longNames() == 0 ? null : "keys whose names are longer than " + (ShortenedStrings.LIMIT >> 10) + " KiB count without their values (found: " + usage.longNames()
+ + "); find their owner with kubectl redtier top -A, and delete them";
         };
     }
 

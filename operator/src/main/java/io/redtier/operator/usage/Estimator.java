@@ -81,7 +81,10 @@ final class Estimator {
         return owners;
     }
 
-    List<SizedKey> biggest(PolicyName policy) {
+    /** Returns how many keys have a name that is too long to measure them. */
+ long longNames() { return Math.max(currentPass.longNames(), lastPass == null ? 0 : lastPass.longNames()); }
+
+ List<SizedKey> biggest(PolicyName policy) {
         return Sample.biggestOf(currentPass.biggest(policy), lastPass == null ? List.of() : lastPass.biggest(policy));
     }
 

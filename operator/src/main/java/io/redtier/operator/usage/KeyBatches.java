@@ -1,5 +1,6 @@
 package io.redtier.operator.usage;
 
+import io.redtier.operator.connection.ShortenedStrings;
 import io.redtier.operator.usage.Sample.Group;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -61,7 +62,12 @@ final class KeyBatches {
         return sized;
     }
 
-    void measure(List<byte[]> keys) {
+    void measure(List<byte[]> scanned) {
+ List<byte[]> keys = new ArrayList<>();
+ for (byte[] key : scanned) {
+ // A shortened name cannot be sent back to Redis, but its start shows the owner.
+ ShortenedStrings.originalLength(key).ifPresentOrElse(length -> sample.addLongName(Group.of(owners.ownerOf(key), length, false), key, length), () -> keys.add(key));
+ }
         List<Measured> measured = sized ? sizes(keys) : List.of();
         if (!sized) {
             measured = keys.stream().map(key -> new Measured(key, 0)).toList();

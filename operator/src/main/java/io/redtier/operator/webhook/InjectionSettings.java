@@ -65,6 +65,9 @@ public interface InjectionSettings {
     @WithDefault("false")
     boolean evictWithoutSidecar();
 
+    /** The operator's address rule, which relays and backup Jobs inherit. */
+    Optional<String> egress();
+
     WebhookSettings webhook();
 
     /** Where API servers ask for the sidecar, besides the port of {@code quarkus.http}. */

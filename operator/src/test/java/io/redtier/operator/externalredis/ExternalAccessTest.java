@@ -58,17 +58,6 @@ class ExternalAccessTest {
                 .contains("only one of tls.crt and tls.key");
     }
 
-    @Test
-    void theServicesOfAMachineAreNoRedis() throws UnknownHostException {
-        InetAddress metadata = InetAddress.getByAddress(new byte[] {(byte) 169, (byte) 254, 1, 1});
-        InetAddress ordinary = InetAddress.getByAddress(new byte[] {10, 0, 0, 1});
-
-        assertThatThrownBy(() -> Refusals.requireForeign("redis:6379", metadata))
-                .isInstanceOf(Obstacle.class)
-                .hasMessageContaining("redis:6379 resolves to 169.254.1.1");
-        assertThatCode(() -> Refusals.requireForeign("redis:6379", ordinary)).doesNotThrowAnyException();
-    }
-
     private static ExternalAccess access(String spec, Secret login) {
         ExternalRedis external = Serialization.unmarshal("""
                 metadata: {namespace: shop, name: legacy}

@@ -131,6 +131,15 @@ class ObservationIT {
     }
 
     @Test
+    void aRejectedUserDoesNotKeepOthersFromBeingDefined() {
+        ExternalRedis external = external("mode: Standalone, endpoints: [{host: %s}], %s", redis.host(), LOGIN);
+        AclUser rejected = AclUser.withPassword("rejected", "one-time", List.of("no-such-rule"));
+
+        assertThat(ready(look(external, List.of(rejected, user(external))))).isEqualTo("Reachable");
+        assertLogsIn(redis, user(external));
+    }
+
+    @Test
     void findsThePrimaryThatSentinelsName() {
         String sentinel = servers.sentinel(redis);
         String spec = "mode: Sentinel, endpoints: [{host: %s}], sentinel: {primaryName: %s, secretRef: {name: %s}}, %s";

@@ -39,7 +39,6 @@ final class Usages {
                 Map.of(ADS, List.of(new SizedKey("ads:banners:{1}", 1024))),
                 new ClusterUsage.Memory(Math.round(full * 1000 * MIB), 1000 * MIB, full),
                 ClusterUsage.Detail.SIZES,
-                representative,
-                List.of());
+                representative, List.of(), 0);
     }
 }

@@ -1,5 +1,7 @@
 package io.redtier.kubectl.report;
 
+import java.util.Map;
+import java.util.EnumMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
@@ -28,12 +30,17 @@ final class Collector {
 
     private final Kubectl kubectl;
     private final List<String> problems = new ArrayList<>();
-    private final Report report;
+    private final Map<Kind, List<JsonNode>> resources = new EnumMap<>(Kind.class); private final Report report;
 
     private Collector(Kubectl kubectl) {
         this.kubectl = kubectl;
+ // The one thing without which a report is none: its failure ends the command.
+ resources.put(Kind.RedisCluster, kubectl.list(Kind.RedisCluster.resource()));
+ for (Kind kind : Kind.values()) {
+ resources.computeIfAbsent(kind, any -> tryTo(kind.resource(), () -> kubectl.list(kind.resource()), List.of()));
+ }
         this.report = new Report(new Redaction(KnownSecrets.of(tryTo(
-                "Secrets (secret values were redacted by pattern only)", () -> kubectl.list("secrets"), List.of()))));
+                "Secrets (secret values were redacted by pattern only)", () -> kubectl.list("secrets"), List.of())), resources.values().stream().flatMap(List::stream).toList()));
     }
 
     static Report collect(Kubectl kubectl, Function<JsonNode, ClusterSummary> summary) {
@@ -43,18 +50,13 @@ final class Collector {
     }
 
     private void collect(Function<JsonNode, ClusterSummary> summary) {
-        // The one thing without which a report is none: its failure ends the command.
-        List<JsonNode> clusters = kubectl.list(Kind.RedisCluster.resource());
+        
         report.addText(
                 "status.txt",
-                clusters.stream()
+                resources.get(Kind.RedisCluster).stream()
                         .flatMap(cluster -> StatusTree.of(summary.apply(cluster), new Style(false)).lines().stream())
                         .collect(Collectors.joining("\n", "", "\n")));
-        report.addYaml("redisclusters.yaml", clusters);
-        add(Kind.RedisBackup.resource());
-        add(Kind.ExternalRedis.resource());
-        add(Kind.CachePolicy.resource());
-        add(Kind.RateLimitPolicy.resource());
+        resources.forEach((kind, found) -> report.addYaml(kind.resource().replace(".redtier.io", ".yaml"), found));
         add("statefulsets", OF_CLUSTERS);
         add("persistentvolumeclaims", OF_CLUSTERS);
         List<JsonNode> pods = add("pods", OF_CLUSTERS);
@@ -67,7 +69,7 @@ final class Collector {
 
     private List<JsonNode> add(String kind, String... selection) {
         List<JsonNode> found = tryTo(kind, () -> kubectl.list(kind, selection), List.of());
-        report.addYaml(kind.replace(".redtier.io", "") + ".yaml", found);
+        report.addYaml(kind + ".yaml", found);
         return found;
     }
 

@@ -11,31 +11,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Takes out of a report what only its owner should know, three times over: whole fields, what looks like a secret, and the secrets
- * that are known. Pure; thread-safe.
+ * Removes private data from a report: fields that are not known to be safe, known secrets, and text that looks like a
+ * secret. Pure; thread-safe.
  */
 public final class Redaction {
 
     static final String REMOVED = "(removed)";
 
-    /** Fields in which people write anything, and those that name users of an app. */
-    private static final Set<String> PRIVATE_FIELDS = Set.of(
-            "annotations",
-            "managedFields",
-            "podTemplate",
-            "env",
-            "envFrom",
-            "args",
-            "command",
-            "topKeys",
-            "hotKeys",
-            "biggestKeys",
-            "data",
-            "stringData",
-            "binaryData");
+    /** The fields of Kubernetes objects in which users write free text. Redtier's resources have {@link FieldClasses}. */
+    private static final Set<String> PRIVATE_FIELDS = Set.of("annotations", "managedFields", "env", "envFrom", "args", "command", "httpGet", "options", "volumeAttributes", "data", "stringData", "binaryData");
 
-    /** Names of directives whose value is a secret. */
-    private static final Pattern SECRET_DIRECTIVE = Pattern.compile("(?i).*(pass|auth|secret|token).*");
+    private static final Pattern URL_QUERY = Pattern.compile("(https?://[^\\s?\"]*\\?)[^\\s\"]+");
+
+    /** Shorter values are words and numbers, which would be missing everywhere. */
+    private static final int SHORTEST_QUOTED = 6;
 
     private static final List<Pattern> SECRETS = List.of(
             Pattern.compile(
@@ -53,8 +42,13 @@ public final class Redaction {
     /** The longest first: one may be a part of another. */
     private final List<String> known;
 
-    /** @param known secrets, such as passwords */
-    public Redaction(Collection<String> known) {
+    private final List<String> quoted;
+
+ /** @param known secrets, such as passwords */ public Redaction(Collection<String> known) { this(known, List.of()); }
+
+ /** @param resources Redtier's resources, whose secret fields are also removed from messages */
+ Redaction(Collection<String> known, Collection<JsonNode> resources) {
+ this.quoted = ResourceFilter.secrets(resources).stream().filter(value -> value.length() >= SHORTEST_QUOTED).sorted(Comparator.comparingInt(String::length).reversed()).toList();
         this.known = known.stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
@@ -73,42 +67,35 @@ public final class Redaction {
         return clean;
     }
 
-    /** An object of Kubernetes, which is changed. */
-    JsonNode object(JsonNode node) {
-        if (node instanceof ObjectNode object) {
-            List<String> names = new ArrayList<>();
-            object.fieldNames().forEachRemaining(names::add);
-            for (String name : names) {
-                JsonNode value = object.get(name);
-                if (PRIVATE_FIELDS.contains(name)) {
-                    object.put(name, REMOVED);
-                } else if (name.equals("config") && value instanceof ObjectNode directives) {
-                    directives(directives);
-                } else if (name.equals("headers") && value instanceof ArrayNode headers) {
-                    // What a limit compares may be known to its clients alone.
-                    headers.forEach(header -> {
-                        if (header instanceof ObjectNode match && match.has("value")) {
-                            match.put("value", REMOVED);
-                        }
-                    });
-                } else {
-                    object.set(name, object(value));
-                }
-            }
-            return object;
+    /** Returns a message or a log, which can also quote the secret fields of resources. */
+    String message(String text) {
+        String clean = URL_QUERY.matcher(PolicyMessages.inLog(text)).replaceAll("$1" + REMOVED);
+        for (String value : quoted) { clean = clean.replace(value, REMOVED);
         }
-        if (node instanceof ArrayNode array) {
-            array.forEach(this::object);
-            return array;
-        }
-        return node;
+        return text(clean);
     }
 
-    private static void directives(ObjectNode directives) {
-        List<String> names = new ArrayList<>();
-        directives.fieldNames().forEachRemaining(names::add);
-        names.stream()
-                .filter(name -> SECRET_DIRECTIVE.matcher(name).matches())
-                .forEach(name -> directives.put(name, REMOVED));
+    /** Returns an object for a report. The argument may be changed. */
+    JsonNode object(JsonNode object) {
+        if (ResourceFilter.appliesTo(object)) {
+            return ResourceFilter.filter(object, this::message);
+        }
+        if (object instanceof ObjectNode event && event.has("involvedObject")) {
+            String message = event.path("message").asText();
+            boolean ofPolicy = event.at("/involvedObject/kind").asText().endsWith("Policy");
+            event.put("message", ofPolicy ? PolicyMessages.safePart(event.path("reason").asText(), message) : message);
+        }
+        removePrivateFields(object);
+        return object;
+    }
+
+    private void removePrivateFields(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            PRIVATE_FIELDS.stream().filter(object::has).forEach(name -> object.put(name, REMOVED));
+            if (object.path("message").isTextual()) {
+                object.put("message", message(object.get("message").asText()));
+            }
+        }
+        node.forEach(this::removePrivateFields);
     }
 }

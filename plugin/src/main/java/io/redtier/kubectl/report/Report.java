@@ -27,14 +27,14 @@ final class Report {
     }
 
     void addText(String file, String text) {
-        files.put(file, redaction.text(text));
+        files.put(file, redaction.message(text));
     }
 
-    /** @param objects of the API; they are changed */
+    /** @param objects of the API; they may be changed */
     void addYaml(String file, List<JsonNode> objects) {
-        objects.forEach(redaction::object);
+        List<JsonNode> safe = objects.stream().map(redaction::object).toList();
         try {
-            addText(file, YAML.writeValueAsString(objects));
+            files.put(file, redaction.text(YAML.writeValueAsString(safe)));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot serialize the collected resources as YAML", e);
         }

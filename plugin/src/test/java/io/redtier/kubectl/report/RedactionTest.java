@@ -38,25 +38,18 @@ class RedactionTest {
     }
 
     @Test
-    void fieldsInWhichPeopleWriteAnythingAreRemoved() throws IOException {
-        String object = """
-            metadata:
-              name: shop
-              annotations: {last-applied: '{"env": "x1"}'}
-            spec:
-              version: "7.2"
-              config: {maxclients: "100", tls-key-file-pass: x2}
-              podTemplate: {spec: {containers: [{name: a, env: [{name: KEY, value: x3}]}]}}
-              limits: {internal: {when: {headers: [{name: X-Internal, value: x4}]}}}
-            status:
-              limits: [{name: per-user, topKeys: [{key: x5, rejected: 3}]}]
-            """;
+    void removesFreeTextFromPods() throws IOException {
+        String pod = """
+                kind: Pod
+                metadata: {name: shop-0, annotations: {note: x1}}
+                spec:
+                  containers:
+                  - {name: agent, env: [{name: KEY, value: x2}], args: [x3], livenessProbe: {httpGet: {path: /x4}}}
+                """;
 
-        String clean = YAML.writeValueAsString(redaction.object(YAML.readTree(object)));
-
-        assertThat(clean)
-                .doesNotContain("x1", "x2", "x3", "x4", "x5")
-                .contains("7.2", "maxclients: \"100\"", "per-user");
+        assertThat(redaction.object(YAML.readTree(pod)).toString())
+                .doesNotContain("x1", "x2", "x3", "x4")
+                .contains("shop-0", "agent");
     }
 
     @Test

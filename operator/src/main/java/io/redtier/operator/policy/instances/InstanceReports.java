@@ -110,18 +110,19 @@ public class InstanceReports {
 
     /** What instances told a cluster; empty if it can't be asked. */
     private Optional<Map<String, String>> ask(Workload workload, ClusterId cluster, ClusterEndpoint endpoint) {
-        if (backoff.closed(cluster, endpoint.host()).isPresent()) {
+        String key = KeySchema.reportsKey(workload);
+ if (backoff.closed(cluster, endpoint.host(), key).isPresent()) {
             return Optional.empty();
         }
         try {
             Optional<Map<String, String>> reports =
-                    redis.readHash(endpoint, KeySchema.reportsKey(workload), quota.room(workload, cluster));
+                    redis.readHash(endpoint, key, quota.room(workload, cluster));
             reports.ifPresentOrElse(
                     found -> quota.read(workload, cluster, found), () -> quota.unread(workload, cluster));
-            backoff.succeeded(cluster, endpoint.host());
+            backoff.succeeded(cluster, endpoint.host(), key);
             return reports;
         } catch (JedisException e) {
-            backoff.failed(cluster, endpoint.host(), e.getMessage());
+            backoff.failed(cluster, endpoint.host(), key, e.getMessage(), e);
             if (e instanceof JedisDataException && endpoint.external()) {
                 rejections.put(
                         workload,

@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.publish;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.operator.policy.model.PolicySettings;
@@ -34,7 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 @ApplicationScoped
 public class WorkloadPublisher {
 
-    private static final int LOCKS = 64;
+    
 
     private final PolicyWatch watch;
     private final RedisDocuments redis;
@@ -46,7 +48,9 @@ public class WorkloadPublisher {
     private final PolicySettings settings;
     private final Clock clock;
     private final Map<Workload, PublishedState> states = new ConcurrentHashMap<>();
-    private final Object[] locks = new Object[LOCKS];
+    
+ /** One lock for each workload, so that a slow Redis delays only the workloads that use it. */
+ private final Cache<Workload, Object> locks = Caffeine.newBuilder().weakValues().build();
 
     public WorkloadPublisher(
             PolicyWatch watch,
@@ -66,9 +70,7 @@ public class WorkloadPublisher {
         this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.retryMax());
         this.settings = settings;
         this.clock = clock;
-        for (int i = 0; i < LOCKS; i++) {
-            locks[i] = new Object();
-        }
+        
     }
 
     /**
@@ -200,6 +202,6 @@ public class WorkloadPublisher {
     }
 
     private Object lock(Workload workload) {
-        return locks[Math.floorMod(workload.hashCode(), LOCKS)];
+        return locks.get(workload, any -> new Object());
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.redis;
 
+import redis.clients.jedis.exceptions.JedisException;
 import io.redtier.operator.policy.rules.ClusterId;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,7 +41,20 @@ public final class EndpointBackoff {
                 .filter(failure -> failure.until().isAfter(clock.instant()));
     }
 
-    /** Notes a failure and closes the address. */
+    /** Returns why the address is not to be tried now for a key; empty if it may be. */
+ public synchronized Optional<Failure> closed(ClusterId cluster, String host, String key) {
+ return closed(cluster, host).or(() -> closed(cluster, scoped(host, key)));
+ }
+
+ /**
+  * Notes a failure of a call for the workload that owns a key. An error about that workload's keys or user neither
+  * delays other workloads, nor appears in their statuses.
+  */
+ public synchronized void failed(ClusterId cluster, String host, String key, String why, JedisException cause) {
+ failed(cluster, RedisFailures.affectsAll(cause) ? host : scoped(host, key), why);
+ }
+
+ /** Notes a failure and closes the address. */
     public synchronized Failure failed(ClusterId cluster, String host, String why) {
         Instant now = clock.instant();
         Map<String, Failure> ofCluster = failures.computeIfAbsent(cluster, any -> new HashMap<>());
@@ -57,7 +71,14 @@ public final class EndpointBackoff {
         return failure;
     }
 
-    /** Notes that the address works. */
+    /** Notes that the address works, also for this key. */
+ public synchronized void succeeded(ClusterId cluster, String host, String key) {
+ succeeded(cluster, host); succeeded(cluster, scoped(host, key));
+ }
+
+ private static String scoped(String host, String key) { return host + " " + key; }
+
+ /** Notes that the address works. */
     public synchronized void succeeded(ClusterId cluster, String host) {
         failures.computeIfPresent(cluster, (any, ofCluster) -> {
             ofCluster.remove(host);

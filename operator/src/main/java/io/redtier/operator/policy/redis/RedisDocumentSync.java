@@ -176,26 +176,26 @@ public final class RedisDocumentSync {
         return failed.stream()
                 .filter(endpoints::containsKey)
                 .flatMap(cluster -> endpoints.get(cluster).primaries().stream()
-                        .flatMap(host -> backoff.closed(cluster, host).stream()))
+                        .flatMap(host -> backoff.closed(cluster, host, key).stream()))
                 .map(failure -> Duration.between(clock.instant(), failure.until()))
                 .min(Duration::compareTo);
     }
 
     private boolean attempt(
             ClusterId cluster, String host, String otherwise, Map<ClusterId, String> problems, Runnable action) {
-        Optional<EndpointBackoff.Failure> closed = backoff.closed(cluster, host);
+        Optional<EndpointBackoff.Failure> closed = backoff.closed(cluster, host, key);
         if (closed.isPresent()) {
             problems.put(cluster, closed.get().why());
             return false;
         }
         try {
             action.run();
-            backoff.succeeded(cluster, host);
+            backoff.succeeded(cluster, host, key);
             return true;
         } catch (JedisException e) {
             String why = "Redis node " + host + " " + otherwise + ": " + e.getMessage();
             problems.put(cluster, why);
-            backoff.failed(cluster, host, why);
+            backoff.failed(cluster, host, key, why, e);
             return false;
         }
     }

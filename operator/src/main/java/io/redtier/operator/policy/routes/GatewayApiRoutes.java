@@ -32,10 +32,16 @@ final class GatewayApiRoutes {
         List<String> hosts =
                 route.at("/spec/hostnames").valueStream().map(JsonNode::asText).toList();
         List<Match> matches = matches(ref.kind(), route.at("/spec/rules"));
-        List<Route.Entry> entries = new ArrayList<>();
+        List<Route.Entry> entries = new ArrayList<>(); List<Route.Entry> withheld = new ArrayList<>();
         for (JsonNode parent : route.at("/spec/parentRefs")) {
             String group = group(parent, namespace);
-            JsonNode gateway = hosts.isEmpty() && group.startsWith("Gateway/")
+            boolean rejected = isRejected(route, group, namespace);
+ if (hosts.isEmpty() && rejected && !parent.path("namespace").asText(namespace).equals(namespace)) {
+ // The host names belong to another tenant. An entry without hosts would widen the route's other entries.
+ withheld.add(new Route.Entry(group, List.of(), matches, true));
+ continue;
+ }
+ JsonNode gateway = hosts.isEmpty() && group.startsWith("Gateway/")
                     ? gateways.apply(
                             parent.path("namespace").asText(namespace),
                             parent.path("name").asText())
@@ -43,9 +49,8 @@ final class GatewayApiRoutes {
             entries.add(new Route.Entry(
                     group,
                     hosts.isEmpty() ? listenerHosts(gateway, parent) : hosts,
-                    matches,
-                    isRejected(route, group, namespace)));
-        }
+                    matches, rejected)); }
+ if (entries.isEmpty()) { entries.addAll(withheld); }
         return entries.isEmpty()
                 ? List.of(new Route.Entry("Unattached/" + ref.text(), hosts, matches, false))
                 : entries;

@@ -264,7 +264,7 @@ public record ClusterFacts(
         public static final NamespaceAccess ALL = new NamespaceAccess(true, null);
 
         /** Reads it off a spec, which may not say anything. */
-        static NamespaceAccess of(AccessSpec access) {
+        public static NamespaceAccess of(AccessSpec access) {
             AllowedNamespaces allowed = access == null ? null : access.getAllowedNamespaces();
             if (allowed == null || allowed.getFrom() == null) {
                 return SAME;

@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.usage;
 
+import io.redtier.operator.externalredis.ManagedServers;
+import io.redtier.crds.externalredis.ExternalRedis;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.CacheStatus;
@@ -62,7 +64,8 @@ record SampledRedis(HasMetadata object, List<Policy> policies) {
     boolean isWanted() {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         boolean skipped = annotations != null && "true".equals(annotations.get(SKIP));
-        return !policies.isEmpty() && (!skipped || hasBudgets());
+        boolean denied = object instanceof ExternalRedis external && ManagedServers.denial(external).isPresent();
+ return !policies.isEmpty() && !denied && (!skipped || hasBudgets());
     }
 
     int keysPerSecond() {

@@ -56,13 +56,15 @@ public final class WatchedRoutes {
     /**
      * Returns a namespace's routes of these kinds, and stops watching the kinds that no namespace needs any more. Blocks
      * until a newly watched kind is loaded. Calls for the same namespace must not overlap.
+     *
+     * @param labels of the namespace
      */
-    public NamespaceRoutes read(String namespace, Set<RouteKind> kinds) {
+    public NamespaceRoutes read(String namespace, Map<String, String> labels, Set<RouteKind> kinds) {
         Set<Source> used = new HashSet<>();
         BiFunction<String, String, JsonNode> gateways = (place, name) -> isWatched(place)
                 ? use(RouteKind.Gateway, place, namespace, used)
                         .get(place, name)
-                        .map(JSON::<JsonNode>valueToTree)
+                        .map(gateway -> AllowedListeners.of(JSON.valueToTree(gateway), namespace, labels))
                         .orElse(MissingNode.getInstance())
                 : MissingNode.getInstance();
         Map<RouteRef, Route> routes = new HashMap<>();

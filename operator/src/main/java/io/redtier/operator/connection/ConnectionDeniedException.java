@@ -1,0 +1,21 @@
+package io.redtier.operator.connection;
+
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Thrown when the operator must not use a server on behalf of a {@link Requester}. */
+public final class ConnectionDeniedException extends JedisException {
+
+    private static final long serialVersionUID = 1;
+
+    private final String reason;
+
+    /** @param reason for the condition {@code Ready} of the ExternalRedis */
+    public ConnectionDeniedException(String reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    public String reason() {
+        return reason;
+    }
+}
