@@ -1,9 +1,9 @@
 package io.redtier.backup;
 
-import io.redtier.runtime.document.AddressRule;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.backup.BackupConfig.Destination;
 import io.redtier.backup.Manifest.Shard;
+import io.redtier.runtime.document.AddressRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +57,9 @@ public final class Backup {
             BackupConfig config = BackupConfig.from(environment);
             Backup backup = new Backup(
                     config,
-                    storage(config.destination(), AddressRule.parse(environment.getOrDefault(AddressRule.VARIABLE, ""))),
+                    storage(
+                            config.destination(),
+                            AddressRule.parse(environment.getOrDefault(AddressRule.VARIABLE, ""))),
                     RedisCredentials.in(
                             Path.of(environment.getOrDefault("REDTIER_FILES", "/etc/redtier")), config.certified()),
                     environment.getOrDefault("REDTIER_LISTEN_HOST", "0.0.0.0"),

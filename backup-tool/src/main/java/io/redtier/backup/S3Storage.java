@@ -1,7 +1,7 @@
 package io.redtier.backup;
 
-import io.redtier.runtime.document.AddressRule;
 import io.redtier.backup.BackupConfig.Destination;
+import io.redtier.runtime.document.AddressRule;
 import io.redtier.runtime.tls.PemContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,10 +48,12 @@ final class S3Storage implements BackupStorage {
         this.prefix = prefix;
     }
 
-    static S3Storage of(Destination destination) throws IOException { return of(destination, AddressRule.DEFAULT); }
+    static S3Storage of(Destination destination) throws IOException {
+        return of(destination, AddressRule.DEFAULT);
+    }
 
- /** @param addresses applies to a custom endpoint, and not to the services that provide credentials */
- static S3Storage of(Destination destination, AddressRule addresses) throws IOException {
+    /** @param addresses applies to a custom endpoint, and not to the services that provide credentials */
+    static S3Storage of(Destination destination, AddressRule addresses) throws IOException {
         UrlConnectionHttpClient.Builder http =
                 UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(SILENCE);
         if (destination.authority() != null) {
@@ -66,7 +68,8 @@ final class S3Storage implements BackupStorage {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .httpClientBuilder(http);
         if (destination.endpoint() != null) {
-            client.endpointOverride(URI.create(destination.endpoint())).overrideConfiguration(settings -> settings.addExecutionInterceptor(new EndpointCheck(addresses)));
+            client.endpointOverride(URI.create(destination.endpoint()))
+                    .overrideConfiguration(settings -> settings.addExecutionInterceptor(new EndpointCheck(addresses)));
         }
         String prefix =
                 destination.prefix() == null || destination.prefix().isEmpty() ? "" : destination.prefix() + "/";

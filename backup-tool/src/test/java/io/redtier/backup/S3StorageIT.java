@@ -3,10 +3,10 @@ package io.redtier.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redtier.runtime.document.AddressRule;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.redtier.backup.BackupConfig.Destination;
+import io.redtier.runtime.document.AddressRule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -93,7 +93,8 @@ class S3StorageIT {
     void doesNotUseAnEndpointThatTheAddressRuleDenies() throws IOException {
         Destination bucket = server.destination(S3Server.BUCKET);
 
-        assertThatThrownBy(() -> S3Storage.of(bucket, AddressRule.parse("!127.0.0.1")).write("denied/file", out -> out.write(1)))
+        assertThatThrownBy(() ->
+                        S3Storage.of(bucket, AddressRule.parse("!127.0.0.1")).write("denied/file", out -> out.write(1)))
                 .hasMessageContaining("s3.endpoint: 127.0.0.1 is not an allowed address");
         assertThat(S3Storage.of(bucket).list("denied", "")).isEmpty();
     }

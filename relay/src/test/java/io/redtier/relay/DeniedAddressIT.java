@@ -17,12 +17,16 @@ class DeniedAddressIT extends RelayFixture {
         source = standalone(primary, null);
         writeConfig();
         Relay relay = Relay.start(Map.of(
-                RelayConfig.VARIABLE, directory.resolve("relay.json").toString(),
-                "REDTIER_LISTEN_HOST", host,
-                AddressRule.VARIABLE, "!" + primary.host));
+                RelayConfig.VARIABLE,
+                directory.resolve("relay.json").toString(),
+                "REDTIER_LISTEN_HOST",
+                host,
+                AddressRule.VARIABLE,
+                "!" + primary.host));
 
         try (relay) {
-            await().untilAsserted(() -> assertThat(awaitProblem(0, Reason.SourceUnreachable).message())
+            await().untilAsserted(() -> assertThat(
+                            awaitProblem(0, Reason.SourceUnreachable).message())
                     .contains(primary.host + " is not an allowed address"));
         }
     }

@@ -28,7 +28,8 @@ public class NamespaceUsage {
             "Time since which the caches of the namespace store no new values (RFC 3339). Absent while they do.")
     private String overBudgetSince;
 
-    @JsonPropertyDescription("Time at which the caches store values again, unless a new sample confirms that the namespace"
-            + " is over its budget (RFC 3339). Present only while that decision rests on an old sample.")
+    @JsonPropertyDescription(
+            "Time at which the caches store values again, unless a new sample confirms that the namespace"
+                    + " is over its budget (RFC 3339). Present only while that decision rests on an old sample.")
     private String overBudgetUntil;
 }

@@ -1,6 +1,5 @@
 package io.redtier.operator.backup;
 
-import io.redtier.runtime.document.AddressRule;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -29,6 +28,7 @@ import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.redtier.operator.webhook.SidecarImage;
+import io.redtier.runtime.document.AddressRule;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -204,7 +204,7 @@ final class BackupContainer {
         List<EnvVar> all = new ArrayList<>();
         all.add(new EnvVar("REDTIER_BACKUP", configuration, null));
         all.add(new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null));
- settings.egress().ifPresent(rule -> all.add(new EnvVar(AddressRule.VARIABLE, rule, null)));
+        settings.egress().ifPresent(rule -> all.add(new EnvVar(AddressRule.VARIABLE, rule, null)));
         s3().map(S3Destination::getSecretRef).ifPresent(secret -> {
             all.add(new EnvVar("AWS_EC2_METADATA_DISABLED", "true", null));
             CREDENTIALS.forEach(name -> all.add(new EnvVarBuilder()

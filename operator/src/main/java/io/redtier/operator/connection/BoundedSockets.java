@@ -35,10 +35,15 @@ final class BoundedSockets extends DefaultJedisSocketFactory {
         try {
             // A name may lead elsewhere than when it was checked. Nothing of a user or password has been said yet.
             try {
- rules.addressCheck().accept(socket.getInetAddress());
- } catch (RuntimeException e) { socket.close(); throw e; }
- InputStream in = rules.shortensStrings() ? new ShortenedStrings(socket.getInputStream(), LONGEST_REPLY) : socket.getInputStream();
- return new Bounded(socket, new BoundedReplies(in, LARGEST_REPLY, LONGEST_REPLY));
+                rules.addressCheck().accept(socket.getInetAddress());
+            } catch (RuntimeException e) {
+                socket.close();
+                throw e;
+            }
+            InputStream in = rules.shortensStrings()
+                    ? new ShortenedStrings(socket.getInputStream(), LONGEST_REPLY)
+                    : socket.getInputStream();
+            return new Bounded(socket, new BoundedReplies(in, LARGEST_REPLY, LONGEST_REPLY));
         } catch (IOException e) {
             throw new JedisConnectionException(e);
         }

@@ -16,7 +16,8 @@ public final class FencedConnection extends Connection {
     /** Null while the connection is opened, which takes commands as well. */
     private final Fence fence;
 
-    private FencedConnection(HostAndPort node, JedisClientConfig config, Fence fence, SocketRules rules) { super(new BoundedSockets(node, config, rules), config);
+    private FencedConnection(HostAndPort node, JedisClientConfig config, Fence fence, SocketRules rules) {
+        super(new BoundedSockets(node, config, rules), config);
         this.fence = fence;
     }
 
@@ -28,10 +29,11 @@ public final class FencedConnection extends Connection {
      */
     public static Jedis open(HostAndPort node, JedisClientConfig config, Fence fence) {
         return open(node, config, fence, SocketRules.POD);
- }
+    }
 
- static Jedis open(HostAndPort node, JedisClientConfig config, Fence fence, SocketRules rules) {
- require(fence, node); return new Jedis(new FencedConnection(node, config, fence, rules));
+    static Jedis open(HostAndPort node, JedisClientConfig config, Fence fence, SocketRules rules) {
+        require(fence, node);
+        return new Jedis(new FencedConnection(node, config, fence, rules));
     }
 
     @Override

@@ -1,20 +1,20 @@
 package io.redtier.operator.connection;
 
-import java.util.stream.Stream;
-import java.net.UnknownHostException;
-import java.net.InetAddress;
-import io.redtier.runtime.document.AddressRule;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.leaderelection.Fence;
+import io.redtier.runtime.document.AddressRule;
 import io.redtier.runtime.tls.NodeSocketFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -27,16 +27,32 @@ public class NodeConnector {
 
     private final Duration connectTimeout;
     private final Duration readTimeout;
-    private final Fence fence; private final AddressRule addresses; private final ServerGuard guard;
+    private final Fence fence;
+    private final AddressRule addresses;
+    private final ServerGuard guard;
 
-    @Inject public NodeConnector(OperatorConfig config, Fence fence, ServerGuard guard) { this(config.redis().connectTimeout(), config.redis().readTimeout(), fence, AddressRule.parse(config.egress().orElse("")), guard); }
+    @Inject
+    public NodeConnector(OperatorConfig config, Fence fence, ServerGuard guard) {
+        this(
+                config.redis().connectTimeout(),
+                config.redis().readTimeout(),
+                fence,
+                AddressRule.parse(config.egress().orElse("")),
+                guard);
+    }
 
- public NodeConnector(OperatorConfig config, Fence fence) { this(config, fence, ServerGuard.NONE); }
+    public NodeConnector(OperatorConfig config, Fence fence) {
+        this(config, fence, ServerGuard.NONE);
+    }
 
- public NodeConnector(Duration connectTimeout, Duration readTimeout, Fence fence) { this(connectTimeout, readTimeout, fence, AddressRule.DEFAULT, ServerGuard.NONE); }
+    public NodeConnector(Duration connectTimeout, Duration readTimeout, Fence fence) {
+        this(connectTimeout, readTimeout, fence, AddressRule.DEFAULT, ServerGuard.NONE);
+    }
 
- private NodeConnector(Duration connectTimeout, Duration readTimeout, Fence fence, AddressRule addresses, ServerGuard guard) {
- this.addresses = addresses; this.guard = guard;
+    private NodeConnector(
+            Duration connectTimeout, Duration readTimeout, Fence fence, AddressRule addresses, ServerGuard guard) {
+        this.addresses = addresses;
+        this.guard = guard;
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         this.fence = fence;
@@ -52,39 +68,51 @@ public class NodeConnector {
      * @throws IllegalStateException if this process may not act
      */
     public Jedis open(HostAndPort node, String user, String password, Transport transport) {
- return open(node, user, password, transport, rules(transport));
- }
+        return open(node, user, password, transport, rules(transport));
+    }
 
- /** Opens a connection on which long key names arrive shortened; see {@link ShortenedStrings}. */
- public Jedis openForScan(HostAndPort node, String user, String password, Transport transport) {
- return open(node, user, password, transport, rules(transport).shorteningStrings());
- }
+    /** Opens a connection on which long key names arrive shortened; see {@link ShortenedStrings}. */
+    public Jedis openForScan(HostAndPort node, String user, String password, Transport transport) {
+        return open(node, user, password, transport, rules(transport).shorteningStrings());
+    }
 
- private SocketRules rules(Transport transport) {
- return transport.requester().map(requester -> new SocketRules(address -> check(requester, address), false)).orElse(SocketRules.POD);
- }
+    private SocketRules rules(Transport transport) {
+        return transport
+                .requester()
+                .map(requester -> new SocketRules(address -> check(requester, address), false))
+                .orElse(SocketRules.POD);
+    }
 
- private void check(Requester requester, InetAddress address) {
- try { addresses.require(address); } catch (AddressRule.DeniedException e) {
- throw new ConnectionDeniedException("AddressNotAllowed", e.getMessage());
- }
- guard.checkAddress(requester, address);
- }
+    private void check(Requester requester, InetAddress address) {
+        try {
+            addresses.require(address);
+        } catch (AddressRule.DeniedException e) {
+            throw new ConnectionDeniedException("AddressNotAllowed", e.getMessage());
+        }
+        guard.checkAddress(requester, address);
+    }
 
- /** Every connection is checked, because a name or a proxy can lead to another server each time. */
- private Jedis open(HostAndPort node, String user, String password, Transport transport, SocketRules rules) {
- if (transport.requester().isEmpty()) { return logIn(node, user, password, transport, rules); }
- try {
- Stream.of(InetAddress.getAllByName(node.getHost())).forEach(rules.addressCheck());
- } catch (UnknownHostException e) { throw new JedisConnectionException("cannot resolve " + node.getHost(), e); }
- Jedis jedis = logIn(node, user, password, transport, rules);
- try {
- guard.checkServer(transport.requester().get(), jedis.info("server"));
- return jedis;
- } catch (RuntimeException e) { jedis.close(); throw e; }
- }
+    /** Every connection is checked, because a name or a proxy can lead to another server each time. */
+    private Jedis open(HostAndPort node, String user, String password, Transport transport, SocketRules rules) {
+        if (transport.requester().isEmpty()) {
+            return logIn(node, user, password, transport, rules);
+        }
+        try {
+            Stream.of(InetAddress.getAllByName(node.getHost())).forEach(rules.addressCheck());
+        } catch (UnknownHostException e) {
+            throw new JedisConnectionException("cannot resolve " + node.getHost(), e);
+        }
+        Jedis jedis = logIn(node, user, password, transport, rules);
+        try {
+            guard.checkServer(transport.requester().get(), jedis.info("server"));
+            return jedis;
+        } catch (RuntimeException e) {
+            jedis.close();
+            throw e;
+        }
+    }
 
- private Jedis logIn(HostAndPort node, String user, String password, Transport transport, SocketRules rules) {
+    private Jedis logIn(HostAndPort node, String user, String password, Transport transport, SocketRules rules) {
         if (transport.tls().isEmpty()) {
             return connect(node, config(user, password, Optional.empty()), rules, true);
         }

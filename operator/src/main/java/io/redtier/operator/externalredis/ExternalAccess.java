@@ -1,6 +1,5 @@
 package io.redtier.operator.externalredis;
 
-import io.redtier.operator.connection.Requester;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.SecretRef;
 import io.redtier.crds.externalredis.ExternalAddresses;
@@ -12,6 +11,7 @@ import io.redtier.crds.externalredis.ExternalTls;
 import io.redtier.crds.externalredis.LoginSecretRef;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.UseConsent;
+import io.redtier.operator.connection.Requester;
 import io.redtier.operator.connection.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +100,12 @@ public record ExternalAccess(
                         ExternalAddresses.host(ExternalAddresses.endpoints(spec).get(0)),
                         certificates.getOrDefault(CERTIFICATE, "") + certificates.getOrDefault(KEY, ""));
             }
-            return new ExternalAccess(redis, sentinels, Map.copyOf(certificates), transport.onBehalfOf(new Requester(namespace, spec.getAccess())), List.copyOf(problems));
+            return new ExternalAccess(
+                    redis,
+                    sentinels,
+                    Map.copyOf(certificates),
+                    transport.onBehalfOf(new Requester(namespace, spec.getAccess())),
+                    List.copyOf(problems));
         }
 
         private Optional<Login> login(String field, LoginSecretRef ref) {

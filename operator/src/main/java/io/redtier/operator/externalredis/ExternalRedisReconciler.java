@@ -82,7 +82,10 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
         ExternalRedisStatus status = ExternalStatus.of(external, look, clock.instant());
         ClusterUsageStatus used =
                 external.getStatus() == null ? null : external.getStatus().getUsage();
-        if (!look.isDenied()) { status.setUsage(usage.report(external, Map.of(), used, clock.instant()).status()); }
+        if (!look.isDenied()) {
+            status.setUsage(
+                    usage.report(external, Map.of(), used, clock.instant()).status());
+        }
         report(external, status, look);
         Duration again = look.obstacle().isPresent() ? RETRY : LOOK_EVERY;
         if (status.equals(external.getStatus())) {

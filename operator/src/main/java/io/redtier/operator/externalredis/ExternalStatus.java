@@ -32,8 +32,9 @@ final class ExternalStatus {
     /** What a look has found; what it could not find stays as it was last. */
     static ExternalRedisStatus of(ExternalRedis external, Look look, Instant now) {
         ExternalRedisStatus stored = Optional.ofNullable(external.getStatus()).orElseGet(ExternalRedisStatus::new);
- // What the operator has learned about another tenant's Redis must not stay, and without nodes no policy uses it.
- ExternalRedisStatus before = look.isDenied() ? new ExternalRedisStatus() : stored;
+        // What the operator has learned about another tenant's Redis must not stay, and without nodes no policy uses
+        // it.
+        ExternalRedisStatus before = look.isDenied() ? new ExternalRedisStatus() : stored;
         ExternalRedisStatus status = new ExternalRedisStatus();
         boolean seen = !look.nodes().isEmpty();
         Optional<ServerInfo> info = worst(look.infos());

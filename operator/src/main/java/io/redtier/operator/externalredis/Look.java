@@ -26,9 +26,12 @@ record Look(
         List<String> changes) {
 
     /** Returns whether the server is a RedisCluster that does not allow this ExternalRedis. */
- boolean isDenied() { return obstacle.filter(found -> found.reason().equals(ManagedServers.NOT_ALLOWED)).isPresent(); }
+    boolean isDenied() {
+        return obstacle.filter(found -> found.reason().equals(ManagedServers.NOT_ALLOWED))
+                .isPresent();
+    }
 
- static Look failed(Obstacle obstacle) {
+    static Look failed(Obstacle obstacle) {
         return new Look(
                 Optional.of(obstacle),
                 List.of(),

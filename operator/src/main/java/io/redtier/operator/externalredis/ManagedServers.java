@@ -1,13 +1,12 @@
 package io.redtier.operator.externalredis;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import io.redtier.operator.status.Conditions;
-import io.redtier.crds.externalredis.ExternalRedis;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.AccessSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.connection.ConnectionDeniedException;
@@ -16,6 +15,7 @@ import io.redtier.operator.connection.ServerGuard;
 import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
 import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.operator.status.Conditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.redtier.operator.externalredis;
 
 import io.redtier.operator.externalredis.Servers.Target;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
@@ -38,11 +37,13 @@ final class Refusals {
     }
 
     static Obstacle ofUnknownHost(Target target) {
- return new Obstacle("Unreachable", target.address() + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
- + " pods can resolve");
- }
+        return new Obstacle(
+                "Unreachable",
+                target.address() + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
+                        + " pods can resolve");
+    }
 
- static Obstacle ofConnection(Target target, Throwable failure) {
+    static Obstacle ofConnection(Target target, Throwable failure) {
         if (isOfCertificate(failure)) {
             boolean given = target.transport()
                     .tls()

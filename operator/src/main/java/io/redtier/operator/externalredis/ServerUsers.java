@@ -69,12 +69,16 @@ final class ServerUsers {
             }
             commands = commands == null ? ServerCommands.ofWorkloads(jedis) : commands;
             AclUser there = WorkloadCommands.on(commands, WorkloadUser.withCommands(user));
-            try { jedis.aclSetUser(there.name(), there.definition().toArray(String[]::new)); } catch (JedisDataException e) {
- if (!String.valueOf(e.getMessage()).startsWith("ERR Error in ACL SETUSER")) { throw e; }
- // The other workloads still need their users. The status of this workload's policies has the error.
- done.add(user.name() + " was rejected by " + node);
- continue;
- }
+            try {
+                jedis.aclSetUser(there.name(), there.definition().toArray(String[]::new));
+            } catch (JedisDataException e) {
+                if (!String.valueOf(e.getMessage()).startsWith("ERR Error in ACL SETUSER")) {
+                    throw e;
+                }
+                // The other workloads still need their users. The status of this workload's policies has the error.
+                done.add(user.name() + " was rejected by " + node);
+                continue;
+            }
             here.put(user.name(), new Known(user, lines(jedis).getOrDefault(user.name(), "")));
             if (line == null) {
                 done.add(user.name() + " was defined on " + node);

@@ -1,12 +1,11 @@
 package io.redtier.operator.externalredis;
 
-import io.redtier.operator.connection.ConnectionDeniedException;
 import io.redtier.crds.externalredis.ExternalAddresses;
+import io.redtier.operator.connection.ConnectionDeniedException;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.externalredis.ExternalAccess.Login;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
@@ -59,8 +58,8 @@ public class Servers {
                 throw e;
             }
         } catch (ConnectionDeniedException e) {
- throw new Obstacle(e.reason(), target.address() + ": " + e.getMessage());
- } catch (JedisDataException e) {
+            throw new Obstacle(e.reason(), target.address() + ": " + e.getMessage());
+        } catch (JedisDataException e) {
             throw Refusals.ofLogin(target, String.valueOf(e.getMessage()));
         } catch (JedisConnectionException e) {
             throw unreachable(target, e);
@@ -68,8 +67,10 @@ public class Servers {
     }
 
     private Obstacle unreachable(Target target, JedisConnectionException failure) {
-        if (failure.getCause() instanceof UnknownHostException) { return Refusals.ofUnknownHost(target); }
- if (Refusals.isTimeoutOfConnecting(failure)) {
+        if (failure.getCause() instanceof UnknownHostException) {
+            return Refusals.ofUnknownHost(target);
+        }
+        if (Refusals.isTimeoutOfConnecting(failure)) {
             return Refusals.ofConnection(target, failure);
         }
         boolean encrypted = target.transport().tls().isPresent();
@@ -89,12 +90,14 @@ public class Servers {
 
     /** Whether anything of the protocol comes back; no password is sent. */
     private boolean speaks(Target target, Transport transport) {
-        Transport checked = target.transport().requester().map(transport::onBehalfOf).orElse(transport);
- try (Jedis jedis = connector.open(HostAndPort.from(target.address()), null, null, checked)) {
+        Transport checked =
+                target.transport().requester().map(transport::onBehalfOf).orElse(transport);
+        try (Jedis jedis = connector.open(HostAndPort.from(target.address()), null, null, checked)) {
             jedis.ping();
             return true;
-        } catch (ConnectionDeniedException e) { return false;
- } catch (JedisDataException e) {
+        } catch (ConnectionDeniedException e) {
+            return false;
+        } catch (JedisDataException e) {
             return true;
         } catch (JedisConnectionException e) {
             return transport.tls().isPresent() && Refusals.isOfTls(e);

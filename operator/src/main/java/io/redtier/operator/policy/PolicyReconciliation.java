@@ -191,10 +191,16 @@ public class PolicyReconciliation {
     }
 
     private Map<ClusterId, String> notReady(Policy policy) {
-        String namespace = policy.id().namespace(); Map<ClusterId, String> notReady = new TreeMap<>();
+        String namespace = policy.id().namespace();
+        Map<ClusterId, String> notReady = new TreeMap<>();
         for (ClusterId id : policy.clusters()) {
             // The state of a Redis that does not allow the namespace is not for this policy to show.
- watch.cluster(id).filter(cluster -> cluster.facts().access().admits(id.namespace(), namespace, watch.namespaceLabels(namespace))).map(cluster -> cluster.connection().notReady()).ifPresent(why -> notReady.put(id, why));
+            watch.cluster(id)
+                    .filter(cluster -> cluster.facts()
+                            .access()
+                            .admits(id.namespace(), namespace, watch.namespaceLabels(namespace)))
+                    .map(cluster -> cluster.connection().notReady())
+                    .ifPresent(why -> notReady.put(id, why));
         }
         return notReady;
     }

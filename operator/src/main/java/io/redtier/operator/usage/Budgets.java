@@ -68,14 +68,17 @@ public final class Budgets {
     }
 
     /** Returns the addition to a message about a decision that rests on an old sample; otherwise an empty string. */
- public static String expiry(NamespaceUsage namespace) {
- return namespace.getOverBudgetUntil() == null ? "" : " (by an old sample; expires at " + namespace.getOverBudgetUntil() + ")";
- }
+    public static String expiry(NamespaceUsage namespace) {
+        return namespace.getOverBudgetUntil() == null
+                ? ""
+                : " (by an old sample; expires at " + namespace.getOverBudgetUntil() + ")";
+    }
 
- /** Returns the condition of a RedisCluster, which is present only while it is true. */
+    /** Returns the condition of a RedisCluster, which is present only while it is true. */
     static Optional<StatusCondition> condition(ClusterUsageStatus status) {
         String namespaces = exceeded(status).stream()
-                .map(namespace -> namespace.getName() + " (" + Sizes.format(namespace.getBudgetBytes()) + ")" + expiry(namespace))
+                .map(namespace ->
+                        namespace.getName() + " (" + Sizes.format(namespace.getBudgetBytes()) + ")" + expiry(namespace))
                 .collect(Collectors.joining(", "));
         return namespaces.isEmpty()
                 ? Optional.empty()

@@ -22,7 +22,8 @@ public record ClusterUsage(
         Memory memory,
         Detail detail,
         boolean representative,
-        List<UsageAdvice> advice, long longNames) {
+        List<UsageAdvice> advice,
+        long longNames) {
 
     /**
      * The memory of the servers, including overhead.
@@ -62,7 +63,9 @@ public record ClusterUsage(
                         memory.maxBytes + other.memory.maxBytes,
                         Math.max(memory.fullest, other.memory.fullest)),
                 isSized() ? other.detail : detail,
-                representative && other.representative, List.of(), longNames + other.longNames);
+                representative && other.representative,
+                List.of(),
+                longNames + other.longNames);
     }
 
     /** Attributes the keys of owners that no longer exist to nobody. */

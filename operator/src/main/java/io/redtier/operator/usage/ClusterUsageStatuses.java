@@ -1,9 +1,9 @@
 package io.redtier.operator.usage;
 
-import io.redtier.operator.connection.ShortenedStrings;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.crds.usage.KeyUsage;
 import io.redtier.crds.usage.NamespaceUsage;
+import io.redtier.operator.connection.ShortenedStrings;
 import io.redtier.operator.usage.StatusNoise.Shown;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -85,8 +85,12 @@ final class ClusterUsageStatuses {
         return switch (usage.detail()) {
             case NOTHING -> "keys cannot be sampled: allow the operator's user to run INFO, DBSIZE and SCAN";
             case COUNTS -> "only keys are counted, because the server does not allow MEMORY USAGE on all keys";
-            case SIZES -> usage.longNames() == 0 ? null : "keys whose names are longer than " + (ShortenedStrings.LIMIT >> 10) + " KiB count without their values (found: " + usage.longNames()
- + "); find their owner with kubectl redtier top -A, and delete them";
+            case SIZES ->
+                usage.longNames() == 0
+                        ? null
+                        : "keys whose names are longer than " + (ShortenedStrings.LIMIT >> 10)
+                                + " KiB count without their values (found: " + usage.longNames()
+                                + "); find their owner with kubectl redtier top -A, and delete them";
         };
     }
 

@@ -82,9 +82,11 @@ final class Estimator {
     }
 
     /** Returns how many keys have a name that is too long to measure them. */
- long longNames() { return Math.max(currentPass.longNames(), lastPass == null ? 0 : lastPass.longNames()); }
+    long longNames() {
+        return Math.max(currentPass.longNames(), lastPass == null ? 0 : lastPass.longNames());
+    }
 
- List<SizedKey> biggest(PolicyName policy) {
+    List<SizedKey> biggest(PolicyName policy) {
         return Sample.biggestOf(currentPass.biggest(policy), lastPass == null ? List.of() : lastPass.biggest(policy));
     }
 

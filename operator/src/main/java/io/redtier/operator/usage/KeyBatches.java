@@ -63,11 +63,14 @@ final class KeyBatches {
     }
 
     void measure(List<byte[]> scanned) {
- List<byte[]> keys = new ArrayList<>();
- for (byte[] key : scanned) {
- // A shortened name cannot be sent back to Redis, but its start shows the owner.
- ShortenedStrings.originalLength(key).ifPresentOrElse(length -> sample.addLongName(Group.of(owners.ownerOf(key), length, false), key, length), () -> keys.add(key));
- }
+        List<byte[]> keys = new ArrayList<>();
+        for (byte[] key : scanned) {
+            // A shortened name cannot be sent back to Redis, but its start shows the owner.
+            ShortenedStrings.originalLength(key)
+                    .ifPresentOrElse(
+                            length -> sample.addLongName(Group.of(owners.ownerOf(key), length, false), key, length),
+                            () -> keys.add(key));
+        }
         List<Measured> measured = sized ? sizes(keys) : List.of();
         if (!sized) {
             measured = keys.stream().map(key -> new Measured(key, 0)).toList();

@@ -1,18 +1,18 @@
 package io.redtier.operator.usage;
 
-import java.util.function.UnaryOperator;
-import java.util.List;
-import java.util.Collections;
-import java.time.Duration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.status.StatusCondition;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Holds the latest estimates of each RedisCluster and ExternalRedis. Sampling runs in the background, and reconcilers
@@ -23,12 +23,12 @@ public class LatestUsage {
 
     private static final Duration MIN_OLD_AFTER = Duration.ofMinutes(3);
 
- /** A sample is old when so many passes are overdue. */
- private static final int MISSED_PASSES = 3;
+    /** A sample is old when so many passes are overdue. */
+    private static final int MISSED_PASSES = 3;
 
- private final Map<String, ClusterUsage> byUid = new ConcurrentHashMap<>();
- private final Map<String, SampleAge> ages = new ConcurrentHashMap<>();
- private volatile Duration oldAfter = MIN_OLD_AFTER;
+    private final Map<String, ClusterUsage> byUid = new ConcurrentHashMap<>();
+    private final Map<String, SampleAge> ages = new ConcurrentHashMap<>();
+    private volatile Duration oldAfter = MIN_OLD_AFTER;
 
     /** Null until it is known which Redises are sampled. */
     private volatile Set<String> sampled;
@@ -41,33 +41,39 @@ public class LatestUsage {
     public record Report(ClusterUsageStatus status, Optional<StatusCondition> condition) {}
 
     /** Sets the longest pause between two passes over the keys of a Redis. */
- public void expectEvery(Duration pause) {
- oldAfter = Collections.max(List.of(MIN_OLD_AFTER, pause.multipliedBy(MISSED_PASSES)));
- }
+    public void expectEvery(Duration pause) {
+        oldAfter = Collections.max(List.of(MIN_OLD_AFTER, pause.multipliedBy(MISSED_PASSES)));
+    }
 
- /** Records which Redises are sampled, and drops the estimates of all others. */
+    /** Records which Redises are sampled, and drops the estimates of all others. */
     public void retain(Set<String> uids) {
         sampled = Set.copyOf(uids);
-        byUid.keySet().retainAll(uids); ages.keySet().retainAll(uids);
+        byUid.keySet().retainAll(uids);
+        ages.keySet().retainAll(uids);
     }
 
     /** Forgets everything, because another operator may be the leader from now on. */
     public void clear() {
         sampled = null;
-        byUid.clear(); ages.clear();
+        byUid.clear();
+        ages.clear();
     }
 
     public void put(HasMetadata cluster, ClusterUsage usage) {
         byUid.put(cluster.getMetadata().getUid(), usage);
- update(cluster, usage.sampledAt(), age -> age.after(usage));
- }
+        update(cluster, usage.sampledAt(), age -> age.after(usage));
+    }
 
- /** Records why a round of sampling has failed. */
- public void failed(HasMetadata cluster, String cause, Instant now) { update(cluster, now, age -> age.failed(cause)); }
+    /** Records why a round of sampling has failed. */
+    public void failed(HasMetadata cluster, String cause, Instant now) {
+        update(cluster, now, age -> age.failed(cause));
+    }
 
- private SampleAge update(HasMetadata cluster, Instant now, UnaryOperator<SampleAge> change) {
- return ages.compute(String.valueOf(cluster.getMetadata().getUid()), (uid, age) -> change.apply(age == null ? SampleAge.startingAt(now) : age));
- }
+    private SampleAge update(HasMetadata cluster, Instant now, UnaryOperator<SampleAge> change) {
+        return ages.compute(
+                String.valueOf(cluster.getMetadata().getUid()),
+                (uid, age) -> change.apply(age == null ? SampleAge.startingAt(now) : age));
+    }
 
     public Optional<ClusterUsage> get(HasMetadata cluster) {
         return Optional.ofNullable(cluster.getMetadata().getUid()).map(byUid::get);
@@ -91,12 +97,15 @@ public class LatestUsage {
             return new Report(null, Optional.empty());
         }
         Instant oldBefore = now.minus(oldAfter);
- // A server that rejects the scan is asked rarely, and that result stays valid meanwhile.
- Optional<ClusterUsage> usage = get(cluster).filter(known -> known.detail() == ClusterUsage.Detail.NOTHING || !known.sampledAt().isBefore(oldBefore));
- ClusterUsageStatus decided = usage.isPresent()
+        // A server that rejects the scan is asked rarely, and that result stays valid meanwhile.
+        Optional<ClusterUsage> usage = get(cluster)
+                .filter(known -> known.detail() == ClusterUsage.Detail.NOTHING
+                        || !known.sampledAt().isBefore(oldBefore));
+        ClusterUsageStatus decided = usage.isPresent()
                 ? ClusterUsageStatuses.of(usage.get(), budgets, before, now)
                 : ClusterUsageStatuses.withoutEstimates(budgets, before, now);
-        ClusterUsageStatus status = update(cluster, now, UnaryOperator.identity()).applyTo(decided, before, usage, oldBefore, now);
- return new Report(status, Budgets.condition(status));
+        ClusterUsageStatus status =
+                update(cluster, now, UnaryOperator.identity()).applyTo(decided, before, usage, oldBefore, now);
+        return new Report(status, Budgets.condition(status));
     }
 }

@@ -149,6 +149,8 @@ public final class NodeSampler {
                         info.maxBytes(),
                         info.maxBytes() == 0 ? 0 : (double) info.usedBytes() / info.maxBytes()),
                 sized ? ClusterUsage.Detail.SIZES : ClusterUsage.Detail.COUNTS,
-                estimator.isRepresentative(), List.of(), estimator.longNames());
+                estimator.isRepresentative(),
+                List.of(),
+                estimator.longNames());
     }
 }

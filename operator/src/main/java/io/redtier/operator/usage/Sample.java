@@ -15,7 +15,8 @@ final class Sample {
     private static final int BIGGEST_KEYS = 5;
 
     private final Map<Group, Tally> groups = new HashMap<>();
-    private final Map<PolicyName, List<SizedKey>> biggest = new HashMap<>(); private long longNames;
+    private final Map<PolicyName, List<SizedKey>> biggest = new HashMap<>();
+    private long longNames;
 
     /**
      * Keys of one owner whose sizes differ by less than a factor of two.
@@ -59,15 +60,21 @@ final class Sample {
     }
 
     /** Adds a key whose name is too long to measure the key. Only the name counts. */
- void addLongName(Group group, byte[] start, long length) { longNames++; addKey(group, start, length); }
+    void addLongName(Group group, byte[] start, long length) {
+        longNames++;
+        addKey(group, start, length);
+    }
 
- long longNames() { return longNames; }
+    long longNames() {
+        return longNames;
+    }
 
- void addTtl(Group group, boolean hasTtl) {
+    void addTtl(Group group, boolean hasTtl) {
         groups.merge(group, new Tally(0, 0, 1, hasTtl ? 0 : 1), Tally::plus);
     }
 
-    void addAll(Sample other) { longNames += other.longNames;
+    void addAll(Sample other) {
+        longNames += other.longNames;
         other.groups.forEach((group, tally) -> groups.merge(group, tally, Tally::plus));
         other.biggest.forEach((policy, keys) -> biggest.merge(policy, keys, Sample::biggestOf));
     }

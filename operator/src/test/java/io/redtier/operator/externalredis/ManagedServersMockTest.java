@@ -79,11 +79,19 @@ class ManagedServersMockTest {
         existing.setStatus(observe(external("managed-owner", "")));
         ExternalRedisStatus status = observe(existing);
         assertThat(status.getNodes()).isNull();
-        assertThat(Serialization.asJson(status)).contains("NotAllowed").doesNotContain("marker", "managed-owner", "Redis 7");
+        assertThat(Serialization.asJson(status))
+                .contains("NotAllowed")
+                .doesNotContain("marker", "managed-owner", "Redis 7");
 
         ClusterEndpoint outdated = new ClusterEndpoint(
-                List.of(server.host() + ":6379"), List.of(), null, null, access(existing).transport(), true);
-        assertThatThrownBy(() -> new RedisDocuments(connector).startGeneration(outdated, "a:", "b", Duration.ofHours(1)))
+                List.of(server.host() + ":6379"),
+                List.of(),
+                null,
+                null,
+                access(existing).transport(),
+                true);
+        assertThatThrownBy(
+                        () -> new RedisDocuments(connector).startGeneration(outdated, "a:", "b", Duration.ofHours(1)))
                 .as("a purge before the status has changed")
                 .isInstanceOf(ConnectionDeniedException.class);
         assertThat(redis.dbSize()).isZero();
@@ -131,7 +139,8 @@ class ManagedServersMockTest {
 
     private void start(String podUid) throws IOException {
         Path file = Files.createFile(directory.resolve(UUID.randomUUID() + "." + podUid + ".conf"));
-        Path program = Files.writeString(directory.resolve("start"), "#!/bin/sh\nexec redis-server " + file + " \"$@\"\n");
+        Path program =
+                Files.writeString(directory.resolve("start"), "#!/bin/sh\nexec redis-server " + file + " \"$@\"\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         server = RedisProcess.start(program.toString(), directory, "at-first", "--protected-mode", "no");
         redis = server.connect();
@@ -155,6 +164,8 @@ class ManagedServersMockTest {
     }
 
     private String ready(ExternalRedis external) {
-        return Conditions.find(observe(external).getConditions(), "Ready").orElseThrow().getReason();
+        return Conditions.find(observe(external).getConditions(), "Ready")
+                .orElseThrow()
+                .getReason();
     }
 }

@@ -117,6 +117,5 @@ class TenantFaultsIT {
         }
         restricted.open(node, null, PASSWORD, Transport.PLAIN).close();
         CONNECTOR.open(node, null, PASSWORD, named).close();
-        
     }
 }

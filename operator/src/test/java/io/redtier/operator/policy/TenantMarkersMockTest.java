@@ -162,7 +162,8 @@ class TenantMarkersMockTest {
     }
 
     private void attachToTheGateway() {
-        Map.of("HTTPRoute", "httproutes", "Gateway", "gateways").forEach((kind, plural) -> apply("""
+        Map.of("HTTPRoute", "httproutes", "Gateway", "gateways")
+                .forEach((kind, plural) -> apply("""
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
                 metadata: {name: %2$s.gateway.networking.k8s.io}
@@ -219,9 +220,9 @@ class TenantMarkersMockTest {
                   limits:
                     per-ip: {algorithm: FixedWindow, rate: {limit: 10, window: 1m}, key: [{from: ClientIp}]}
                 """);
-        world.eventually("the route has the hosts of its listeners", () -> assertThat(
-                        Serialization.asJson(curious.status("edge")))
-                .contains("all.example"));
+        world.eventually(
+                "the route has the hosts of its listeners",
+                () -> assertThat(Serialization.asJson(curious.status("edge"))).contains("all.example"));
     }
 
     private void apply(String yaml) {
@@ -240,10 +241,12 @@ class TenantMarkersMockTest {
                         Deployment.class,
                         Service.class,
                         NetworkPolicy.class)
-                .<HasMetadata>flatMap(kind -> world.client().resources(kind).inNamespace(namespace).list().getItems().stream())
+                .<HasMetadata>flatMap(
+                        kind -> world.client().resources(kind).inNamespace(namespace).list().getItems().stream())
                 .toList();
         Stream<String> secrets = objects.stream()
-                .flatMap(object -> object instanceof Secret secret ? secret.getData().values().stream() : Stream.empty())
+                .flatMap(
+                        object -> object instanceof Secret secret ? secret.getData().values().stream() : Stream.empty())
                 .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
         Stream<String> metrics = world.metrics().getMeters().stream()
                 .filter(meter -> namespace.equals(meter.getId().getTag("namespace")))

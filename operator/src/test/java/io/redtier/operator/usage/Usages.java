@@ -39,6 +39,8 @@ final class Usages {
                 Map.of(ADS, List.of(new SizedKey("ads:banners:{1}", 1024))),
                 new ClusterUsage.Memory(Math.round(full * 1000 * MIB), 1000 * MIB, full),
                 ClusterUsage.Detail.SIZES,
-                representative, List.of(), 0);
+                representative,
+                List.of(),
+                0);
     }
 }

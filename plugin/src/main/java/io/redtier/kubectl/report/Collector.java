@@ -1,7 +1,5 @@
 package io.redtier.kubectl.report;
 
-import java.util.Map;
-import java.util.EnumMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
@@ -10,7 +8,9 @@ import io.redtier.kubectl.status.ClusterSummary;
 import io.redtier.kubectl.status.StatusTree;
 import io.redtier.kubectl.text.Style;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,17 +30,23 @@ final class Collector {
 
     private final Kubectl kubectl;
     private final List<String> problems = new ArrayList<>();
-    private final Map<Kind, List<JsonNode>> resources = new EnumMap<>(Kind.class); private final Report report;
+    private final Map<Kind, List<JsonNode>> resources = new EnumMap<>(Kind.class);
+    private final Report report;
 
     private Collector(Kubectl kubectl) {
         this.kubectl = kubectl;
- // The one thing without which a report is none: its failure ends the command.
- resources.put(Kind.RedisCluster, kubectl.list(Kind.RedisCluster.resource()));
- for (Kind kind : Kind.values()) {
- resources.computeIfAbsent(kind, any -> tryTo(kind.resource(), () -> kubectl.list(kind.resource()), List.of()));
- }
-        this.report = new Report(new Redaction(KnownSecrets.of(tryTo(
-                "Secrets (secret values were redacted by pattern only)", () -> kubectl.list("secrets"), List.of())), resources.values().stream().flatMap(List::stream).toList()));
+        // The one thing without which a report is none: its failure ends the command.
+        resources.put(Kind.RedisCluster, kubectl.list(Kind.RedisCluster.resource()));
+        for (Kind kind : Kind.values()) {
+            resources.computeIfAbsent(
+                    kind, any -> tryTo(kind.resource(), () -> kubectl.list(kind.resource()), List.of()));
+        }
+        this.report = new Report(new Redaction(
+                KnownSecrets.of(tryTo(
+                        "Secrets (secret values were redacted by pattern only)",
+                        () -> kubectl.list("secrets"),
+                        List.of())),
+                resources.values().stream().flatMap(List::stream).toList()));
     }
 
     static Report collect(Kubectl kubectl, Function<JsonNode, ClusterSummary> summary) {
@@ -50,7 +56,7 @@ final class Collector {
     }
 
     private void collect(Function<JsonNode, ClusterSummary> summary) {
-        
+
         report.addText(
                 "status.txt",
                 resources.get(Kind.RedisCluster).stream()

@@ -1,9 +1,7 @@
 package io.redtier.kubectl.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +17,19 @@ public final class Redaction {
     static final String REMOVED = "(removed)";
 
     /** The fields of Kubernetes objects in which users write free text. Redtier's resources have {@link FieldClasses}. */
-    private static final Set<String> PRIVATE_FIELDS = Set.of("annotations", "managedFields", "env", "envFrom", "args", "command", "httpGet", "options", "volumeAttributes", "data", "stringData", "binaryData");
+    private static final Set<String> PRIVATE_FIELDS = Set.of(
+            "annotations",
+            "managedFields",
+            "env",
+            "envFrom",
+            "args",
+            "command",
+            "httpGet",
+            "options",
+            "volumeAttributes",
+            "data",
+            "stringData",
+            "binaryData");
 
     private static final Pattern URL_QUERY = Pattern.compile("(https?://[^\\s?\"]*\\?)[^\\s\"]+");
 
@@ -44,11 +54,17 @@ public final class Redaction {
 
     private final List<String> quoted;
 
- /** @param known secrets, such as passwords */ public Redaction(Collection<String> known) { this(known, List.of()); }
+    /** @param known secrets, such as passwords */
+    public Redaction(Collection<String> known) {
+        this(known, List.of());
+    }
 
- /** @param resources Redtier's resources, whose secret fields are also removed from messages */
- Redaction(Collection<String> known, Collection<JsonNode> resources) {
- this.quoted = ResourceFilter.secrets(resources).stream().filter(value -> value.length() >= SHORTEST_QUOTED).sorted(Comparator.comparingInt(String::length).reversed()).toList();
+    /** @param resources Redtier's resources, whose secret fields are also removed from messages */
+    Redaction(Collection<String> known, Collection<JsonNode> resources) {
+        this.quoted = ResourceFilter.secrets(resources).stream()
+                .filter(value -> value.length() >= SHORTEST_QUOTED)
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
         this.known = known.stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
@@ -70,7 +86,8 @@ public final class Redaction {
     /** Returns a message or a log, which can also quote the secret fields of resources. */
     String message(String text) {
         String clean = URL_QUERY.matcher(PolicyMessages.inLog(text)).replaceAll("$1" + REMOVED);
-        for (String value : quoted) { clean = clean.replace(value, REMOVED);
+        for (String value : quoted) {
+            clean = clean.replace(value, REMOVED);
         }
         return text(clean);
     }
@@ -83,7 +100,9 @@ public final class Redaction {
         if (object instanceof ObjectNode event && event.has("involvedObject")) {
             String message = event.path("message").asText();
             boolean ofPolicy = event.at("/involvedObject/kind").asText().endsWith("Policy");
-            event.put("message", ofPolicy ? PolicyMessages.safePart(event.path("reason").asText(), message) : message);
+            event.put(
+                    "message",
+                    ofPolicy ? PolicyMessages.safePart(event.path("reason").asText(), message) : message);
         }
         removePrivateFields(object);
         return object;

@@ -90,7 +90,11 @@ final class ResourceFilter {
             value.properties()
                     .forEach(field -> copy.set(
                             field.getKey(),
-                            value(path + "." + (isMap ? "*" : field.getKey()), field.getKey(), field.getValue(), value)));
+                            value(
+                                    path + "." + (isMap ? "*" : field.getKey()),
+                                    field.getKey(),
+                                    field.getValue(),
+                                    value)));
             return copy;
         }
         Optional<Treatment> treatment = FieldClasses.ALL.of(path);

@@ -31,8 +31,9 @@ class ReportFieldsTest {
     private static final Set<String> NOT_TEXT = Set.of("integer", "number", "boolean");
 
     /** Written independently of the classification, so that a field cannot be declared safe by mistake. */
-    private static final Pattern PRIVATE = Pattern.compile(".*\\.(podTemplate|annotations|config|subjects|jwksUrl|audiences"
-            + "|when\\.\\w+\\.value|\\w+Keys\\.key|request|subjectUsage\\.error|s3\\.endpoint)(\\..*)?");
+    private static final Pattern PRIVATE =
+            Pattern.compile(".*\\.(podTemplate|annotations|config|subjects|jwksUrl|audiences"
+                    + "|when\\.\\w+\\.value|\\w+Keys\\.key|request|subjectUsage\\.error|s3\\.endpoint)(\\..*)?");
 
     private static final List<JsonNode> RESOURCES = new ArrayList<>();
     private static final Map<String, String> MARKERS = new TreeMap<>();
@@ -54,7 +55,8 @@ class ReportFieldsTest {
         if (schema.has("properties")) {
             schema.get("properties")
                     .properties()
-                    .forEach(field -> object.set(field.getKey(), filled(path + "." + field.getKey(), field.getValue())));
+                    .forEach(
+                            field -> object.set(field.getKey(), filled(path + "." + field.getKey(), field.getValue())));
             return object;
         }
         if (schema.path("additionalProperties").isObject()) {

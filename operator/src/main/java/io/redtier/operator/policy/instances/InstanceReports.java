@@ -111,12 +111,11 @@ public class InstanceReports {
     /** What instances told a cluster; empty if it can't be asked. */
     private Optional<Map<String, String>> ask(Workload workload, ClusterId cluster, ClusterEndpoint endpoint) {
         String key = KeySchema.reportsKey(workload);
- if (backoff.closed(cluster, endpoint.host(), key).isPresent()) {
+        if (backoff.closed(cluster, endpoint.host(), key).isPresent()) {
             return Optional.empty();
         }
         try {
-            Optional<Map<String, String>> reports =
-                    redis.readHash(endpoint, key, quota.room(workload, cluster));
+            Optional<Map<String, String>> reports = redis.readHash(endpoint, key, quota.room(workload, cluster));
             reports.ifPresentOrElse(
                     found -> quota.read(workload, cluster, found), () -> quota.unread(workload, cluster));
             backoff.succeeded(cluster, endpoint.host(), key);

@@ -55,7 +55,8 @@ record WorkloadInputsReader(PolicyWatch watch) {
         }
         return watch.routes()
                 .read(
-                        workload.namespace(), watch.namespaceLabels(workload.namespace()),
+                        workload.namespace(),
+                        watch.namespaceLabels(workload.namespace()),
                         policies.stream()
                                 .filter(policy -> !policy.deleted())
                                 .flatMap(policy -> policy.attachment().routes().stream())

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy.publish;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.operator.policy.model.PolicySettings;
@@ -36,8 +36,6 @@ import java.util.concurrent.ConcurrentHashMap;
 @ApplicationScoped
 public class WorkloadPublisher {
 
-    
-
     private final PolicyWatch watch;
     private final RedisDocuments redis;
     private final DocumentWriter writer;
@@ -48,9 +46,10 @@ public class WorkloadPublisher {
     private final PolicySettings settings;
     private final Clock clock;
     private final Map<Workload, PublishedState> states = new ConcurrentHashMap<>();
-    
- /** One lock for each workload, so that a slow Redis delays only the workloads that use it. */
- private final Cache<Workload, Object> locks = Caffeine.newBuilder().weakValues().build();
+
+    /** One lock for each workload, so that a slow Redis delays only the workloads that use it. */
+    private final Cache<Workload, Object> locks =
+            Caffeine.newBuilder().weakValues().build();
 
     public WorkloadPublisher(
             PolicyWatch watch,
@@ -70,7 +69,6 @@ public class WorkloadPublisher {
         this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.retryMax());
         this.settings = settings;
         this.clock = clock;
-        
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.redis;
 
-import redis.clients.jedis.exceptions.JedisException;
 import io.redtier.operator.policy.rules.ClusterId;
 import java.time.Clock;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Exponential backoff for unreachable nodes: after a failure no workload tries that address until a pause has passed,
@@ -42,19 +42,19 @@ public final class EndpointBackoff {
     }
 
     /** Returns why the address is not to be tried now for a key; empty if it may be. */
- public synchronized Optional<Failure> closed(ClusterId cluster, String host, String key) {
- return closed(cluster, host).or(() -> closed(cluster, scoped(host, key)));
- }
+    public synchronized Optional<Failure> closed(ClusterId cluster, String host, String key) {
+        return closed(cluster, host).or(() -> closed(cluster, scoped(host, key)));
+    }
 
- /**
-  * Notes a failure of a call for the workload that owns a key. An error about that workload's keys or user neither
-  * delays other workloads, nor appears in their statuses.
-  */
- public synchronized void failed(ClusterId cluster, String host, String key, String why, JedisException cause) {
- failed(cluster, RedisFailures.affectsAll(cause) ? host : scoped(host, key), why);
- }
+    /**
+     * Notes a failure of a call for the workload that owns a key. An error about that workload's keys or user neither
+     * delays other workloads, nor appears in their statuses.
+     */
+    public synchronized void failed(ClusterId cluster, String host, String key, String why, JedisException cause) {
+        failed(cluster, RedisFailures.affectsAll(cause) ? host : scoped(host, key), why);
+    }
 
- /** Notes a failure and closes the address. */
+    /** Notes a failure and closes the address. */
     public synchronized Failure failed(ClusterId cluster, String host, String why) {
         Instant now = clock.instant();
         Map<String, Failure> ofCluster = failures.computeIfAbsent(cluster, any -> new HashMap<>());
@@ -72,13 +72,16 @@ public final class EndpointBackoff {
     }
 
     /** Notes that the address works, also for this key. */
- public synchronized void succeeded(ClusterId cluster, String host, String key) {
- succeeded(cluster, host); succeeded(cluster, scoped(host, key));
- }
+    public synchronized void succeeded(ClusterId cluster, String host, String key) {
+        succeeded(cluster, host);
+        succeeded(cluster, scoped(host, key));
+    }
 
- private static String scoped(String host, String key) { return host + " " + key; }
+    private static String scoped(String host, String key) {
+        return host + " " + key;
+    }
 
- /** Notes that the address works. */
+    /** Notes that the address works. */
     public synchronized void succeeded(ClusterId cluster, String host) {
         failures.computeIfPresent(cluster, (any, ofCluster) -> {
             ofCluster.remove(host);

@@ -32,25 +32,30 @@ final class GatewayApiRoutes {
         List<String> hosts =
                 route.at("/spec/hostnames").valueStream().map(JsonNode::asText).toList();
         List<Match> matches = matches(ref.kind(), route.at("/spec/rules"));
-        List<Route.Entry> entries = new ArrayList<>(); List<Route.Entry> withheld = new ArrayList<>();
+        List<Route.Entry> entries = new ArrayList<>();
+        List<Route.Entry> withheld = new ArrayList<>();
         for (JsonNode parent : route.at("/spec/parentRefs")) {
             String group = group(parent, namespace);
             boolean rejected = isRejected(route, group, namespace);
- if (hosts.isEmpty() && rejected && !parent.path("namespace").asText(namespace).equals(namespace)) {
- // The host names belong to another tenant. An entry without hosts would widen the route's other entries.
- withheld.add(new Route.Entry(group, List.of(), matches, true));
- continue;
- }
- JsonNode gateway = hosts.isEmpty() && group.startsWith("Gateway/")
+            if (hosts.isEmpty()
+                    && rejected
+                    && !parent.path("namespace").asText(namespace).equals(namespace)) {
+                // The host names belong to another tenant. An entry without hosts would widen the route's other
+                // entries.
+                withheld.add(new Route.Entry(group, List.of(), matches, true));
+                continue;
+            }
+            JsonNode gateway = hosts.isEmpty() && group.startsWith("Gateway/")
                     ? gateways.apply(
                             parent.path("namespace").asText(namespace),
                             parent.path("name").asText())
                     : MissingNode.getInstance();
             entries.add(new Route.Entry(
-                    group,
-                    hosts.isEmpty() ? listenerHosts(gateway, parent) : hosts,
-                    matches, rejected)); }
- if (entries.isEmpty()) { entries.addAll(withheld); }
+                    group, hosts.isEmpty() ? listenerHosts(gateway, parent) : hosts, matches, rejected));
+        }
+        if (entries.isEmpty()) {
+            entries.addAll(withheld);
+        }
         return entries.isEmpty()
                 ? List.of(new Route.Entry("Unattached/" + ref.text(), hosts, matches, false))
                 : entries;

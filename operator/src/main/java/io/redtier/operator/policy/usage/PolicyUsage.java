@@ -68,7 +68,8 @@ public class PolicyUsage {
                 .flatMap(id -> watch.cluster(id).stream()
                         .flatMap(cluster -> Budgets.exceeded(cluster.usage()).stream())
                         .filter(exceeded -> exceeded.getName().equals(namespace))
-                        .map(exceeded -> Sizes.format(exceeded.getBudgetBytes()) + " on " + id.described() + Budgets.expiry(exceeded)))
+                        .map(exceeded -> Sizes.format(exceeded.getBudgetBytes()) + " on " + id.described()
+                                + Budgets.expiry(exceeded)))
                 .collect(Collectors.joining(" and of "));
         return budgets.isEmpty()
                 ? Optional.empty()

@@ -1,14 +1,14 @@
 package io.redtier.operator.policy.usage;
 
-import io.redtier.operator.externalredis.ManagedServers;
-import io.redtier.crds.externalredis.ExternalRedis;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.CacheStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.rediscluster.AutoscalingSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.externalredis.ManagedServers;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
@@ -64,8 +64,9 @@ record SampledRedis(HasMetadata object, List<Policy> policies) {
     boolean isWanted() {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         boolean skipped = annotations != null && "true".equals(annotations.get(SKIP));
-        boolean denied = object instanceof ExternalRedis external && ManagedServers.denial(external).isPresent();
- return !policies.isEmpty() && !denied && (!skipped || hasBudgets());
+        boolean denied = object instanceof ExternalRedis external
+                && ManagedServers.denial(external).isPresent();
+        return !policies.isEmpty() && !denied && (!skipped || hasBudgets());
     }
 
     int keysPerSecond() {

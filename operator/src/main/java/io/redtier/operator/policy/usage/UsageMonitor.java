@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.usage;
 
-import io.redtier.operator.status.Brief;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,6 +12,7 @@ import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.KeyClaim;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.Brief;
 import io.redtier.operator.usage.Advisor;
 import io.redtier.operator.usage.ClusterSampler;
 import io.redtier.operator.usage.ClusterUsage;
@@ -86,7 +86,8 @@ public class UsageMonitor {
     /** Starts sampling, unless it has started already. */
     public synchronized void start() {
         if (run == null) {
-            latest.expectEvery(settings.sampleEvery()); run = new Run();
+            latest.expectEvery(settings.sampleEvery());
+            run = new Run();
             Future<?> unused =
                     run.scheduler.scheduleWithFixedDelay(run::tick, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -100,19 +101,21 @@ public class UsageMonitor {
     public synchronized void stop(Consumer<ExecutorService> end) {
         if (run != null) {
             end.accept(run.scheduler);
-            end.accept(run.workers); end.accept(run.externalWorkers);
+            end.accept(run.workers);
+            end.accept(run.externalWorkers);
             run.close();
             run = null;
         }
     }
 
     private static ExecutorService pool(String name) {
- ThreadPoolExecutor pool = new ThreadPoolExecutor(WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
- pool.allowCoreThreadTimeOut(true);
- return pool;
- }
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
 
- private static ThreadFactory daemons(String name) {
+    private static ThreadFactory daemons(String name) {
         return task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);
@@ -139,13 +142,11 @@ public class UsageMonitor {
         private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(daemons("usage"));
         private final ExecutorService workers = pool("usage-sampler");
 
- /** Any tenant can name slow servers. They must not delay the budgets of RedisClusters. */
- private final ExecutorService externalWorkers = pool("usage-sampler-external");
+        /** Any tenant can name slow servers. They must not delay the budgets of RedisClusters. */
+        private final ExecutorService externalWorkers = pool("usage-sampler-external");
 
         private final Map<String, Progress> byUid = new HashMap<>();
         private Map<ClusterId, Set<KeyClaim>> granted = Map.of();
-
-        
 
         /** Nothing may escape: the executor would not call it again. */
         private void tick() {
@@ -164,10 +165,15 @@ public class UsageMonitor {
                 wanted.forEach((uid, redis) -> {
                     Progress progress = byUid.computeIfAbsent(uid, any -> begin(redis.id()));
                     progress.ownersChanged |= !Objects.equals(before.get(redis.id()), granted.get(redis.id()));
-                    try { advance(redis, progress); } catch (RuntimeException e) {
- LOG.warnf(e, "Cannot sample the keys of %s; will retry", redis.id().described());
- }
- });
+                    try {
+                        advance(redis, progress);
+                    } catch (RuntimeException e) {
+                        LOG.warnf(
+                                e,
+                                "Cannot sample the keys of %s; will retry",
+                                redis.id().described());
+                    }
+                });
             } catch (RuntimeException e) {
                 LOG.warn("Cannot schedule the sampling of Redis keys; will retry", e);
             }
@@ -220,7 +226,11 @@ public class UsageMonitor {
                             .equals(new ClusterObject(redis.object())
                                     .connection()
                                     .primaries());
-            return sampler.round(SampledRedis.primaries(endpoint), owners, redis.keysPerSecond(), endpoint.external() ? externalWorkers : workers)
+            return sampler.round(
+                            SampledRedis.primaries(endpoint),
+                            owners,
+                            redis.keysPerSecond(),
+                            endpoint.external() ? externalWorkers : workers)
                     .thenApply(usage -> complete ? usage : usage.asIncomplete());
         }
 
@@ -229,7 +239,9 @@ public class UsageMonitor {
             Duration pause = settings.sampleEvery().dividedBy(redis.hasBudgets() ? FASTER_WITH_BUDGETS : 1);
             try {
                 ClusterUsage usage = progress.round.join();
-                if (usage == null) { latest.failed(cluster, "no primary is available; see the condition Ready", clock.instant()); } else {
+                if (usage == null) {
+                    latest.failed(cluster, "no primary is available; see the condition Ready", clock.instant());
+                } else {
                     boolean advised = latest.get(cluster)
                             .filter(earlier -> !earlier.advice().isEmpty())
                             .isPresent();
@@ -238,7 +250,7 @@ public class UsageMonitor {
                 }
             } catch (CompletionException e) {
                 latest.failed(cluster, Brief.of(String.valueOf(e.getCause().getMessage())), clock.instant());
- // The status shows the cause once the estimates are old.
+                // The status shows the cause once the estimates are old.
                 Logger.Level level = e.getCause() instanceof JedisException ? Logger.Level.DEBUG : Logger.Level.WARN;
                 LOG.logf(
                         level,
