@@ -114,13 +114,32 @@ spec:
                             responses, if the request has no cookie or other credentials.
                             All: also unmarked responses for any client, so each page
                             must be identical for all users; responses to requests
-                            with an Authorization header are cached only if the app
-                            allows it. Default: Anonymous.'
+                            with Authorization, or with a header that a RateLimitPolicy
+                            of the workload declares as a token or secret, are cached
+                            only if the app allows it. Default: Anonymous.'
                           enum:
                           - All
                           - Anonymous
                           - OriginHeaders
                           type: string
+                        identityHeaders:
+                          description: 'Request headers that identify a user, for
+                            example X-User-Id. Like a request with a cookie, a request
+                            with one of these headers is not anonymous. The headers
+                            of common authentication proxies and gateways need not
+                            be listed. Changing the list discards the cached responses.
+                            Default: none.'
+                          items:
+                            maxLength: 64
+                            minLength: 1
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-validations:
+                          - message: use complete header names without wildcards,
+                              for example X-User-Id
+                            rule: self.all(h, h.matches('^[A-Za-z0-9!#$%&+.^_|~-]+$'))
                         methods:
                           default:
                           - GET
