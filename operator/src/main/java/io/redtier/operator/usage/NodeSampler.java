@@ -150,6 +150,7 @@ public final class NodeSampler {
                         info.maxBytes() == 0 ? 0 : (double) info.usedBytes() / info.maxBytes()),
                 sized ? ClusterUsage.Detail.SIZES : ClusterUsage.Detail.COUNTS,
                 estimator.isRepresentative(),
-                List.of());
+                List.of(),
+                estimator.longNames());
     }
 }

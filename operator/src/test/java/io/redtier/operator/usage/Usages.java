@@ -40,6 +40,7 @@ final class Usages {
                 new ClusterUsage.Memory(Math.round(full * 1000 * MIB), 1000 * MIB, full),
                 ClusterUsage.Detail.SIZES,
                 representative,
-                List.of());
+                List.of(),
+                0);
     }
 }

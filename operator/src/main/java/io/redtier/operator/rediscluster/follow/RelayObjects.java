@@ -35,6 +35,7 @@ import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.redtier.operator.webhook.SidecarImage;
 import io.redtier.relay.api.RelayConfig;
+import io.redtier.runtime.document.AddressRule;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -196,6 +197,7 @@ final class RelayObjects {
         if (tls) {
             container.addToVolumeMounts(PodSpecs.mount("tls", CERTIFICATE_DIRECTORY, true));
         }
+        settings.egress().ifPresent(rule -> container.addToEnv(new EnvVar(AddressRule.VARIABLE, rule, null)));
         ResourceRequirements given = cluster.getSpec().getSource().getResources();
         return (given == null ? container : container.withResources(given)).build();
     }
