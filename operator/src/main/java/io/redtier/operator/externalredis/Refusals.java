@@ -1,9 +1,7 @@
 package io.redtier.operator.externalredis;
 
-import io.redtier.operator.connection.MachineAddresses;
 import io.redtier.operator.externalredis.Servers.Target;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
@@ -36,6 +34,13 @@ final class Refusals {
                     "NoPasswordNeeded", target.address() + " has no password for the default user; remove " + field);
         }
         return new Obstacle("Refused", target.address() + " denies the operator access: " + words);
+    }
+
+    static Obstacle ofUnknownHost(Target target) {
+        return new Obstacle(
+                "Unreachable",
+                target.address() + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
+                        + " pods can resolve");
     }
 
     static Obstacle ofConnection(Target target, Throwable failure) {
@@ -98,16 +103,6 @@ final class Refusals {
 
     static boolean isOfCertificate(Throwable failure) {
         return causes(failure).anyMatch(CertificateException.class::isInstance);
-    }
-
-    static void requireForeign(String address, InetAddress ip) throws Obstacle {
-        if (MachineAddresses.contain(ip)) {
-            throw new Obstacle(
-                    "AddressNotAllowed",
-                    address + " resolves to " + ip.getHostAddress()
-                            + ", which is not an allowed Redis address; use the address of a server that pods"
-                            + " can reach");
-        }
     }
 
     private static Throwable root(Throwable failure) {

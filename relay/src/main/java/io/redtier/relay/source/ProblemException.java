@@ -3,6 +3,7 @@ package io.redtier.relay.source;
 import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.relay.resp.ErrorReplyException;
+import io.redtier.runtime.document.AddressRule;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
@@ -38,6 +39,9 @@ public final class ProblemException extends Exception {
                         "the source denies " + command + "; allow the command for the user of the ExternalRedis, or"
                                 + " import RDB files with spec.restoreFrom");
             }
+        }
+        if (failure instanceof AddressRule.DeniedException) {
+            return new ProblemException(Reason.SourceUnreachable, text);
         }
         if (failure instanceof SSLException) {
             return new ProblemException(

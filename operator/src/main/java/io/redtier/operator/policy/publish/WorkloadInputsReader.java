@@ -56,6 +56,7 @@ record WorkloadInputsReader(PolicyWatch watch) {
         return watch.routes()
                 .read(
                         workload.namespace(),
+                        watch.namespaceLabels(workload.namespace()),
                         policies.stream()
                                 .filter(policy -> !policy.deleted())
                                 .flatMap(policy -> policy.attachment().routes().stream())

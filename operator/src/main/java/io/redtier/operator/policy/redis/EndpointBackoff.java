@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Exponential backoff for unreachable nodes: after a failure no workload tries that address until a pause has passed,
@@ -40,6 +41,19 @@ public final class EndpointBackoff {
                 .filter(failure -> failure.until().isAfter(clock.instant()));
     }
 
+    /** Returns why the address is not to be tried now for a key; empty if it may be. */
+    public synchronized Optional<Failure> closed(ClusterId cluster, String host, String key) {
+        return closed(cluster, host).or(() -> closed(cluster, scoped(host, key)));
+    }
+
+    /**
+     * Notes a failure of a call for the workload that owns a key. An error about that workload's keys or user neither
+     * delays other workloads, nor appears in their statuses.
+     */
+    public synchronized void failed(ClusterId cluster, String host, String key, String why, JedisException cause) {
+        failed(cluster, RedisFailures.affectsAll(cause) ? host : scoped(host, key), why);
+    }
+
     /** Notes a failure and closes the address. */
     public synchronized Failure failed(ClusterId cluster, String host, String why) {
         Instant now = clock.instant();
@@ -55,6 +69,16 @@ public final class EndpointBackoff {
         Failure failure = new Failure(why, pause, now.plus(pause));
         ofCluster.put(host, failure);
         return failure;
+    }
+
+    /** Notes that the address works, also for this key. */
+    public synchronized void succeeded(ClusterId cluster, String host, String key) {
+        succeeded(cluster, host);
+        succeeded(cluster, scoped(host, key));
+    }
+
+    private static String scoped(String host, String key) {
+        return host + " " + key;
     }
 
     /** Notes that the address works. */
