@@ -13,8 +13,10 @@ import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.policy.ProbeTokens;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +190,14 @@ public final class Redtier implements AutoCloseable {
     /** The limiter for all limits of the document. */
     public RateLimiter limiter() {
         return handles.limiter();
+    }
+
+    /**
+     * Returns whether a token of {@code kubectl redtier gateway --verify} is valid, and uses the token up. Waits for Redis.
+     * Only the rate limit service needs this method.
+     */
+    public boolean redeemProbeToken(String token) {
+        return ProbeTokens.redeem(policies, token, Instant.now());
     }
 
     /** The same limits as {@link #limiter}, for callers that must not wait. */

@@ -9,7 +9,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.limit.ProbeTokens;
+import io.redtier.runtime.policy.ProbeTokens;
 import io.redtier.sidecar.check.ProbeReport;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,7 @@
 package io.redtier.kubectl.probe;
 
 import io.redtier.runtime.document.Network;
-import io.redtier.runtime.limit.ProbeTokens;
+import io.redtier.runtime.policy.ProbeTokens;
 import io.redtier.sidecar.check.ProbeReport;
 import java.net.InetAddress;
 import java.util.List;

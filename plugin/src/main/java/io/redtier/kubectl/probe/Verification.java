@@ -1,6 +1,6 @@
 package io.redtier.kubectl.probe;
 
-import io.redtier.runtime.limit.ProbeTokens;
+import io.redtier.runtime.policy.ProbeTokens;
 import io.redtier.sidecar.check.ProbeReport;
 import java.net.InetAddress;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.redtier.sidecar.check;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.Network;
-import io.redtier.runtime.limit.ProbeTokens;
+import io.redtier.runtime.policy.ProbeTokens;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;

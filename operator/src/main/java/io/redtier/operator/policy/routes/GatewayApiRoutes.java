@@ -22,8 +22,12 @@ final class GatewayApiRoutes {
 
     /** Returns the single entry of a Gateway, which competes with no route. */
     static List<Route.Entry> ofGateway(RouteRef ref, JsonNode gateway) {
-        return List.of(new Route.Entry(
-                "All/" + ref.text(), listenerHosts(gateway, MissingNode.getInstance()), List.of(), false));
+        // ListenerSets inherit the Gateway's policies and can add any host name, which may belong to another tenant.
+        boolean closed = gateway.at("/spec/allowedListeners/namespaces/from")
+                .asText("None")
+                .equals("None");
+        List<String> hosts = closed ? listenerHosts(gateway, MissingNode.getInstance()) : List.of();
+        return List.of(new Route.Entry("All/" + ref.text(), hosts, List.of(), false));
     }
 
     /** Returns one entry for each parent of an HTTPRoute or GRPCRoute. */

@@ -1,9 +1,7 @@
-package io.redtier.runtime.limit;
+package io.redtier.runtime.policy;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.LimitEntry;
-import io.redtier.runtime.policy.ActivePolicy;
-import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
 import java.nio.charset.StandardCharsets;
