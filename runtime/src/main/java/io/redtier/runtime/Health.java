@@ -1,5 +1,7 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.document.UnusableNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -7,14 +9,27 @@ import java.util.Optional;
  * The state of a {@link Redtier} at one moment.
  *
  * @param policyLoaded      whether there is a policy document
- * @param generation        its generation; 0 without one
- * @param revision          its revision; empty without one
- * @param clusters          for each Redis cluster of the document whether its last calls were answered
- * @param lastDocumentError why the last document was refused; empty if it was not
+ * @param generation        the document's generation; 0 without a document
+ * @param revision          the document's revision; empty without a document
+ * @param clusters          for each Redis cluster of the document, whether this instance can use all its primaries
+ * @param lastDocumentError why the last document was rejected; empty if it was accepted
+ * @param unusableNodes     the Redis nodes that this instance cannot use, including replicas that it would read from
  */
 public record Health(
         boolean policyLoaded,
         long generation,
         String revision,
         Map<String, Boolean> clusters,
-        Optional<String> lastDocumentError) {}
+        Optional<String> lastDocumentError,
+        List<UnusableNode> unusableNodes) {
+
+    /** Creates a state without unusable Redis nodes. */
+    public Health(
+            boolean policyLoaded,
+            long generation,
+            String revision,
+            Map<String, Boolean> clusters,
+            Optional<String> lastDocumentError) {
+        this(policyLoaded, generation, revision, clusters, lastDocumentError, List.of());
+    }
+}

@@ -4,6 +4,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redtier.runtime.Health;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.UnusableNode;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -126,6 +127,11 @@ final class Management implements Handler<HttpServerRequest> {
                 .put("clusters", clusters)
                 .put("ending", ending.getAsBoolean());
         health.lastDocumentError().ifPresent(error -> state.put("lastDocumentError", error));
+        if (!health.unusableNodes().isEmpty()) {
+            state.put(
+                    "unusableNodes",
+                    health.unusableNodes().stream().map(UnusableNode::toString).toList());
+        }
         return state;
     }
 

@@ -59,6 +59,8 @@ class WithoutRedisIT {
             world.origin.answer("/kept/y");
             assertThat(world.get("/kept/y").body()).isEqualTo("answer 1");
             assertThat(world.send("PUT", "/kept/x").statusCode()).isEqualTo(200);
+            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(world.management("/health/ready"))
+                    .contains("\"unusableNodes\":[\"shop/shop " + world.redis.address() + " Unreachable\"]"));
         }
     }
 }

@@ -1,13 +1,17 @@
 package io.redtier.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.RedisServers;
 import io.redtier.spring.SpringCacheIT.Catalog;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringBootConfiguration;
@@ -47,6 +51,22 @@ class SpringWithoutIT {
             assertThat(catalog.find("42")).isEqualTo(catalog.find("42"));
             assertThat(catalog.calls()).isEqualTo(2);
             assertThat(SpringCacheIT.health(alone)).startsWith("UNKNOWN");
+        }
+    }
+
+    @Test
+    void healthNamesARedisNodeThatIsDownButIsNotDownItself() throws IOException {
+        try (RedisServers servers = new RedisServers()) {
+            RedisServers.Server redis = servers.primary();
+            redis.kill();
+            try (ConfigurableApplicationContext alone = new SpringApplicationBuilder(Alone.class)
+                    .web(WebApplicationType.NONE)
+                    .properties("redtier.redis.address=" + redis.address(), "redtier.caches.products.ttl=1m")
+                    .run()) {
+                await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(SpringCacheIT.health(alone))
+                        .startsWith("UNKNOWN")
+                        .contains("unusableNodes=[", redis.address() + " Unreachable]"));
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.status.ClusterSummary;
+import io.redtier.kubectl.status.DegradedClients;
 import io.redtier.kubectl.status.StatusTree;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -45,8 +46,23 @@ final class StatusCommand extends NamespacesCommand {
                             : "there is no RedisCluster in namespace " + kubectl.namespace()
                                     + "; add -A to search all namespaces");
         }
-        output.print(terminal, clusters, cluster -> StatusTree.of(cluster, terminal.style()));
+        List<JsonNode> policies = clusters.isEmpty() ? List.of() : policies(kubectl);
+        output.print(
+                terminal,
+                clusters.stream()
+                        .map(cluster -> DegradedClients.addTo(cluster, policies))
+                        .toList(),
+                cluster -> StatusTree.of(cluster, terminal.style()));
         return clusters.stream().allMatch(ClusterSummary::isWell) ? ExitCode.OK : ExitCode.NOT_WELL;
+    }
+
+    /** Returns no policies if the user may read only RedisClusters. */
+    private static List<JsonNode> policies(Kubectl kubectl) {
+        try {
+            return kubectl.list(Kind.CachePolicy.resource() + "," + Kind.RateLimitPolicy.resource());
+        } catch (PluginFailure e) {
+            return List.of();
+        }
     }
 
     private List<ClusterSummary> read(Kubectl kubectl, OperatorCheck operator) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A RedisCluster at a glance, also as JSON. Immutable; what is not known is null or empty.
@@ -83,6 +84,11 @@ public record ClusterSummary(
     /** Returns the last reported values, without the claim that the RedisCluster is ready. */
     public ClusterSummary asOutdated(String why) {
         return new ClusterSummary(namespace, name, mode, null, false, version, shards, source, plan, waiting, why);
+    }
+
+    ClusterSummary withWarnings(List<Waiting> warnings) {
+        List<Waiting> all = Stream.concat(waiting.stream(), warnings.stream()).toList();
+        return new ClusterSummary(namespace, name, mode, phase, ready, version, shards, source, plan, all, outdated);
     }
 
     /** Returns whether clients can write, or the copy of a source is on course, and no action is needed. */

@@ -30,6 +30,7 @@ import java.util.Set;
  * @param gateway the calls that a rate-limit service has received; null for any other instance
  * @param features the {@link Features} that the instance supports; versions before 0.3.0 report none
  * @param keyErrors by token issuer, why the last attempt to load its public keys failed
+ * @param unusableNodes some of the Redis nodes that the instance cannot use; versions before 1.0.0 report none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record InstanceReport(
@@ -44,7 +45,8 @@ public record InstanceReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notCached,
         GatewayCalls gateway,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> features,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> keyErrors) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> keyErrors,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnusableNode> unusableNodes) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -57,6 +59,37 @@ public record InstanceReport(
         notCached = notCached == null ? Map.of() : Map.copyOf(notCached);
         features = features == null ? Set.of() : Set.copyOf(features);
         keyErrors = keyErrors == null ? Map.of() : Map.copyOf(keyErrors);
+        unusableNodes = unusableNodes == null ? List.of() : List.copyOf(unusableNodes);
+    }
+
+    /** Creates the report of an instance that can use all Redis nodes. */
+    public InstanceReport(
+            String instance,
+            long generation,
+            String revision,
+            String error,
+            Map<String, CacheCounts> caches,
+            Map<String, LimitCounts> limits,
+            Set<String> unfinished,
+            List<String> untrustedProxies,
+            Map<String, String> notCached,
+            GatewayCalls gateway,
+            Set<String> features,
+            Map<String, String> keyErrors) {
+        this(
+                instance,
+                generation,
+                revision,
+                error,
+                caches,
+                limits,
+                unfinished,
+                untrustedProxies,
+                notCached,
+                gateway,
+                features,
+                keyErrors,
+                List.of());
     }
 
     /** Creates the report of an instance that supports none of the {@link Features}. */

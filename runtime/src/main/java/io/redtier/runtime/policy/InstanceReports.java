@@ -12,6 +12,9 @@ import java.util.function.Supplier;
 
 /** Creates the reports of this instance for the operator. Thread-safe. */
 public final class InstanceReports {
+    /** Keeps a report small when a large Redis Cluster is unreachable. */
+    private static final int MAX_NODES_PER_CLUSTER = 5;
+
     private final String instanceName;
     private final RecentCounts counts;
     private volatile Supplier<List<String>> untrustedProxies = List::of;
@@ -49,11 +52,9 @@ public final class InstanceReports {
         gatewayCalls = source;
     }
 
-    /**
-     * @param document   in force; null if there is none
-     * @param unfinished key prefixes of work that can end only in the Redis that gets the report
-     */
-    InstanceReport create(PolicyDocument document, Optional<String> lastError, Set<String> unfinished) {
+    /** @param unfinished key prefixes of work that can end only in the Redis that gets the report */
+    InstanceReport create(ActivePolicy policy, Optional<String> lastError, Set<String> unfinished) {
+        PolicyDocument document = policy.document();
         return new InstanceReport(
                 instanceName,
                 document == null ? 0 : document.generation(),
@@ -66,6 +67,9 @@ public final class InstanceReports {
                 notCached.get(),
                 gatewayCalls.get(),
                 Features.SUPPORTED,
-                keyErrors.get());
+                keyErrors.get(),
+                policy.connections().values().stream()
+                        .flatMap(redis -> redis.unusableNodes().stream().limit(MAX_NODES_PER_CLUSTER))
+                        .toList());
     }
 }

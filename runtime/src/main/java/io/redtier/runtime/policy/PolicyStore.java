@@ -110,12 +110,15 @@ public final class PolicyStore implements AutoCloseable {
                 document == null ? 0 : document.generation(),
                 document == null ? "" : document.revision(),
                 clusters,
-                lastError());
+                lastError(),
+                clusters.keySet().stream()
+                        .flatMap(name -> now.redis(name).unusableNodes().stream())
+                        .toList());
     }
 
     /** @param unfinished key prefixes of work that can end only in the Redis that gets the report */
     InstanceReport report(Set<String> unfinished) {
-        return reports.create(active.document(), lastError(), unfinished);
+        return reports.create(active, lastError(), unfinished);
     }
 
     /** Returns the source of this instance's reports. */

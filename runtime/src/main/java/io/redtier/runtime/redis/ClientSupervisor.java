@@ -30,12 +30,14 @@ final class ClientSupervisor implements AutoCloseable {
     private final Supplier<UnifiedJedis> factory;
     private final BooleanSupplier healthy;
     private final Runnable replaced;
+    private final Runnable periodic;
     private final ScheduledExecutorService worker;
     private final Object monitor = new Object();
 
     private volatile UnifiedJedis client;
     private volatile boolean suspected = true;
     private volatile String lastError = "no response yet";
+    private volatile Outage outage;
     private volatile boolean closed;
     private CompletableFuture<Void> repair = CompletableFuture.completedFuture(null);
     private long lastAttempt = System.nanoTime() - PAUSE_NANOS;
@@ -44,17 +46,37 @@ final class ClientSupervisor implements AutoCloseable {
      * @param factory  makes a client; may throw and may block for a while
      * @param healthy  whether calls go well
      * @param replaced called after a new client has been put in place
+     * @param periodic called twice a second
      */
-    ClientSupervisor(String cluster, Supplier<UnifiedJedis> factory, BooleanSupplier healthy, Runnable replaced) {
+    ClientSupervisor(
+            String cluster,
+            Supplier<UnifiedJedis> factory,
+            BooleanSupplier healthy,
+            Runnable replaced,
+            Runnable periodic) {
         this.cluster = cluster;
         this.factory = factory;
         this.healthy = healthy;
         this.replaced = replaced;
+        this.periodic = periodic;
         this.worker = Executors.newSingleThreadScheduledExecutor(
                 task -> DaemonThreads.create(task, "redtier-connect-" + cluster));
         startRepair();
         Future<?> unused =
                 worker.scheduleWithFixedDelay(this::check, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * A failed attempt to connect.
+     *
+     * @param located whether the endpoints have named the primaries
+     * @param reason  see {@link Failure#reason}
+     */
+    record Outage(boolean located, String reason) {}
+
+    /** Returns how the last attempt to connect has failed, or null if it has not. */
+    Outage outage() {
+        return outage;
     }
 
     /** The current client, or null if none has connected within the given time. */
@@ -141,6 +163,7 @@ final class ClientSupervisor implements AutoCloseable {
             if (!healthy.getAsBoolean()) {
                 suspected = true;
             }
+            periodic.run();
             replaceIfSuspected();
         } catch (RuntimeException | Error e) {
             // Such as a temporary lack of memory. An exception would end the periodic checks.
@@ -158,11 +181,13 @@ final class ClientSupervisor implements AutoCloseable {
         try {
             fresh = factory.get();
             fresh.ping();
+            outage = null;
             install(fresh);
         } catch (RuntimeException | Error e) {
             // The next attempt may succeed: no exception may end this task.
             suspected = true;
             lastError = String.valueOf(e.getMessage());
+            outage = new Outage(fresh != null, Failure.reason(e));
             LOG.debug("cannot connect to Redis cluster {}", cluster, e);
             closeQuietly(fresh);
         } finally {

@@ -90,21 +90,20 @@ final class Clients {
                     case Cluster -> new ClusterConnectionProvider(addresses, config, pool);
                 };
         HostAndPort first = addresses.iterator().next();
-        found.accept(primaries(connections, first));
         CommandExecutor executor = connections instanceof ClusterConnectionProvider nodesOf
                 ? new ClusterExecutor(nodesOf, settings, nodes)
                 : new PooledExecutor(connections, settings, cluster.sharded());
+        found.accept(primaries(connections, first, nodes));
         return client(first, config, connections, executor);
     }
 
-    private static Primaries primaries(ConnectionProvider connections, HostAndPort first) {
+    private static Primaries primaries(ConnectionProvider connections, HostAndPort first, ClusterNodes nodes) {
         if (connections instanceof SentineledConnectionProvider sentinels) {
             return Primaries.one(sentinels::getCurrentMaster);
         }
-        return connections instanceof ClusterConnectionProvider nodes
-                ? new Primaries(() -> first, nodes::getNode, () -> nodes.getPrimaryNodes().keySet().stream()
-                        .map(HostAndPort::from)
-                        .toList())
+        return connections instanceof ClusterConnectionProvider slots
+                ? new Primaries(
+                        () -> nodes.usablePrimary(first), slots::getNode, nodes::primaries, nodes::isUsablePrimary)
                 : Primaries.one(() -> first);
     }
 

@@ -1,24 +1,15 @@
 package io.redtier.runtime.redis;
 
-import io.redtier.runtime.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -42,11 +33,9 @@ import redis.clients.jedis.providers.ClusterConnectionProvider;
  * refreshed in the background when a node redirects or fails. Thread-safe.
  */
 final class ClusterExecutor implements CommandExecutor {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterExecutor.class);
     /** A migrating slot redirects once, or once more if it migrated on meanwhile. */
     private static final int MAX_REDIRECTIONS = 4;
 
-    private static final long REFRESH_MILLIS = 200;
     private static final long TRY_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final CommandObject<String> PING =
             new CommandObject<>(new CommandArguments(Protocol.Command.PING), BuilderFactory.STRING);
@@ -55,9 +44,7 @@ final class ClusterExecutor implements CommandExecutor {
     private final ConnectionSettings settings;
     private final ClusterNodes nodes;
     private final Map<String, Node> dispatchers = new ConcurrentHashMap<>();
-    private final AtomicBoolean refreshing = new AtomicBoolean();
-    private final ScheduledExecutorService refresher =
-            Executors.newSingleThreadScheduledExecutor(task -> DaemonThreads.create(task, "redtier-slots"));
+    private final ClusterMonitor monitor;
 
     /**
      * @param cluster connections to its nodes; closed with this
@@ -67,10 +54,9 @@ final class ClusterExecutor implements CommandExecutor {
         this.cluster = cluster;
         this.settings = settings;
         this.nodes = nodes;
-        if (!nodes.allHealthy()) {
-            // The previous client may have left suspended nodes.
-            refreshSoon();
-        }
+        this.monitor = new ClusterMonitor(
+                cluster, nodes, address -> executeAlone(node(address), PING), dispatchers.keySet()::retainAll);
+        monitor.start();
     }
 
     private record Node(HostAndPort address, Breaker breaker, Dispatcher dispatcher) {}
@@ -87,7 +73,7 @@ final class ClusterExecutor implements CommandExecutor {
         }
         HostAndPort address = cluster.getNode(slot);
         if (address == null) {
-            refreshSoon();
+            monitor.refreshSoon();
             throw new NodeFailedException("no Redis node serves slot " + slot);
         }
         return executeWithRedirections(command, slot, address);
@@ -101,7 +87,7 @@ final class ClusterExecutor implements CommandExecutor {
             try {
                 return alone ? executeAlone(node(address), command) : execute(node(address), command);
             } catch (JedisMovedDataException e) {
-                refreshSoon();
+                monitor.refreshSoon();
                 if (redirections == MAX_REDIRECTIONS) {
                     throw e;
                 }
@@ -148,7 +134,7 @@ final class ClusterExecutor implements CommandExecutor {
                         () -> bulk.send(() -> cluster.getConnection(node.address), settings.commandTimeout(), true));
                 for (int i = 0; i < indexes.size(); i++) {
                     replies[indexes.get(i)] =
-                            needsRedirection(some.get(i)) ? executeOrFail(commands.get(indexes.get(i))) : some.get(i);
+                            needsOwnCall(some.get(i)) ? executeOrFail(commands.get(indexes.get(i))) : some.get(i);
                 }
             } catch (JedisException e) {
                 indexes.forEach(index -> replies[index] = e);
@@ -165,10 +151,11 @@ final class ClusterExecutor implements CommandExecutor {
         }
     }
 
-    private static boolean needsRedirection(Object reply) {
+    /** Returns whether a command of a pipeline had no effect, and failed in a way that a single call handles. */
+    private static boolean needsOwnCall(Object reply) {
         return reply instanceof JedisRedirectionException
                 || reply instanceof JedisClusterException
-                || reply instanceof JedisDataException error && isTryAgain(error);
+                || reply instanceof JedisDataException error && (isTryAgain(error) || Failure.isNodeUnusable(error));
     }
 
     private static boolean isTryAgain(JedisDataException e) {
@@ -213,7 +200,7 @@ final class ClusterExecutor implements CommandExecutor {
 
     private <T> T guarded(Node node, Supplier<T> call) {
         if (!node.breaker.permits()) {
-            refreshSoon();
+            monitor.refreshSoon();
             throw new NodeFailedException("calls to node " + node.address + " are suspended after failures");
         }
         long started = System.nanoTime();
@@ -224,9 +211,14 @@ final class ClusterExecutor implements CommandExecutor {
         } catch (JedisClusterException e) {
             // CLUSTERDOWN: the slot has no owner until a replica is promoted. The node itself is healthy.
             node.breaker.succeeded(started);
-            refreshSoon();
+            monitor.refreshSoon();
             throw new NodeFailedException(node.address.toString(), e);
         } catch (JedisDataException e) {
+            if (Failure.isNodeUnusable(e)) {
+                // Such as LOADING or WRONGPASS. A new client would only interrupt the calls to the other nodes.
+                failed(node, started, e);
+                throw new NodeFailedException(node.address.toString(), e);
+            }
             node.breaker.succeeded(started);
             throw e;
         } catch (JedisException e) {
@@ -234,15 +226,20 @@ final class ClusterExecutor implements CommandExecutor {
                 node.breaker.abstained();
                 throw e;
             }
-            node.breaker.failed(started, e);
-            discardIdleConnections(node, started);
-            refreshSoon();
+            failed(node, started, e);
             throw e instanceof JedisConnectionException ? new NodeFailedException(node.address.toString(), e) : e;
         } catch (RuntimeException | Error e) {
             // Otherwise it would keep the permission of a probe.
             node.breaker.abstained();
             throw e;
         }
+    }
+
+    private void failed(Node node, long started, JedisException cause) {
+        node.breaker.failed(started, cause);
+        nodes.callFailed(node.address.toString(), cause);
+        discardIdleConnections(node, started);
+        monitor.refreshSoon();
     }
 
     /**
@@ -257,45 +254,9 @@ final class ClusterExecutor implements CommandExecutor {
         }
     }
 
-    private void refreshSoon() {
-        if (refreshing.compareAndSet(false, true)) {
-            try {
-                Future<?> unused = refresher.schedule(this::refresh, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the client was closed in the meantime");
-            }
-        }
-    }
-
-    private void refresh() {
-        refreshing.set(false);
-        try {
-            cluster.renewSlotCache();
-            Set<String> present = cluster.getNodes().keySet();
-            dispatchers.keySet().retainAll(present);
-            nodes.keepOnly(present);
-        } catch (RuntimeException | Error e) {
-            // The next failed call tries again.
-            LOG.debug("could not refresh the slot map", e);
-        }
-        // Without traffic, a node that has recovered would stay suspended.
-        nodes.suspended().forEach(name -> probe(node(HostAndPort.from(name))));
-        if (!nodes.allHealthy()) {
-            refreshSoon();
-        }
-    }
-
-    private void probe(Node node) {
-        try {
-            executeAlone(node, PING);
-        } catch (JedisException e) {
-            LOG.debug("node {} is still down", node.address, e);
-        }
-    }
-
     @Override
     public void close() {
-        refresher.shutdownNow();
+        monitor.close();
         cluster.close();
     }
 }

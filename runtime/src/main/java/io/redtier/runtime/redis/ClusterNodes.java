@@ -1,37 +1,94 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.document.UnusableNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import redis.clients.jedis.HostAndPort;
 
 /**
- * Holds a circuit breaker for each node of a Redis Cluster: a node that is down must not suspend calls to the others.
- * Thread-safe.
+ * Tracks the primaries of a Redis Cluster, each with its own circuit breaker: a node that is down must not suspend
+ * calls to the others. Nodes are named {@code host:port}. Thread-safe.
  */
 final class ClusterNodes {
     private final Map<String, Breaker> breakers = new ConcurrentHashMap<>();
+    /** The nodes that have failed a call since their last successful probe. */
+    private final Map<String, Suspicion> suspects = new ConcurrentHashMap<>();
 
-    /** @param node {@code host:port} */
+    private volatile List<HostAndPort> primaries = List.of();
+
+    /** @param confirmed whether a probe has failed too; a single failure is often just a closed connection */
+    private record Suspicion(String reason, boolean confirmed) {}
+
     Breaker breaker(String node) {
         Breaker known = breakers.get(node);
         return known != null ? known : breakers.computeIfAbsent(node, Breaker::new);
     }
 
-    /** Forgets nodes that have left the cluster. */
-    void keepOnly(Set<String> nodes) {
-        breakers.keySet().retainAll(nodes);
+    /** Sets the nodes that serve slots, and forgets the others. Returns their names. */
+    Set<String> setPrimaries(List<HostAndPort> current) {
+        primaries = current;
+        Set<String> names = current.stream().map(HostAndPort::toString).collect(Collectors.toSet());
+        breakers.keySet().retainAll(names);
+        suspects.keySet().retainAll(names);
+        return names;
+    }
+
+    List<HostAndPort> primaries() {
+        return primaries;
+    }
+
+    boolean isUsablePrimary(HostAndPort node) {
+        return primaries.contains(node) && !unusable().containsKey(node.toString());
+    }
+
+    /** Returns the preferred node if it is a usable primary or if there is none, and otherwise any usable primary. */
+    HostAndPort usablePrimary(HostAndPort preferred) {
+        List<HostAndPort> usable =
+                primaries.stream().filter(this::isUsablePrimary).toList();
+        return usable.isEmpty() || usable.contains(preferred)
+                ? preferred
+                : usable.get(ThreadLocalRandom.current().nextInt(usable.size()));
+    }
+
+    void callFailed(String node, Throwable cause) {
+        String reason = Failure.reason(cause);
+        suspects.compute(node, (name, known) -> new Suspicion(reason, known != null && known.confirmed()));
+    }
+
+    void probeFailed(String node) {
+        suspects.computeIfPresent(node, (name, known) -> new Suspicion(known.reason(), true));
+    }
+
+    void probeSucceeded(String node) {
+        suspects.remove(node);
+    }
+
+    /** Returns the nodes that need a probe, because a call has failed or calls are suspended. */
+    Set<String> toProbe() {
+        Set<String> nodes = new TreeSet<>(suspects.keySet());
+        nodes.addAll(unusable().keySet());
+        return nodes;
     }
 
     boolean allHealthy() {
-        return suspended().isEmpty();
+        return unusable().isEmpty();
     }
 
-    /** Nodes to which calls are suspended. */
-    List<String> suspended() {
-        return breakers.entrySet().stream()
-                .filter(node -> !node.getValue().isClosed())
-                .map(Map.Entry::getKey)
-                .toList();
+    /** Returns the {@link UnusableNode#reason} of each node that has failed a probe, or to which calls are suspended. */
+    Map<String, String> unusable() {
+        Map<String, String> reasons = new TreeMap<>();
+        breakers.forEach((node, breaker) -> {
+            Suspicion suspicion = suspects.get(node);
+            if (!breaker.isClosed() || suspicion != null && suspicion.confirmed()) {
+                reasons.put(node, suspicion == null ? UnusableNode.UNREACHABLE : suspicion.reason());
+            }
+        });
+        return reasons;
     }
 }

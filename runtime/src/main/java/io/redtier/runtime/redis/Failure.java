@@ -1,6 +1,9 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.document.UnusableNode;
 import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -26,7 +29,34 @@ enum Failure {
         return this == ANSWERED || this == NOT_NOW;
     }
 
+    /** Returns whether the node itself has rejected a command. The error of a script may follow its writes. */
+    static boolean isNodeUnusable(JedisDataException e) {
+        return UNUSABLE.stream().anyMatch(String.valueOf(e.getMessage())::startsWith);
+    }
+
+    /** Returns the {@link UnusableNode#reason} for the failure of a call or of an attempt to connect. */
+    static String reason(Throwable failure) {
+        if (failure instanceof SSLHandshakeException) {
+            return UnusableNode.TLS_FAILED;
+        }
+        if (failure instanceof JedisDataException) {
+            String message = String.valueOf(failure.getMessage());
+            return Stream.of("WRONGPASS", "NOAUTH", "NOPERM", "AUTH ").anyMatch(message::contains)
+                    ? UnusableNode.AUTHENTICATION_FAILED
+                    : UnusableNode.NOT_READY;
+        }
+        // When Jedis has tried several nodes, the first error is a suppressed exception.
+        Throwable[] suppressed = failure.getSuppressed();
+        Throwable cause = failure.getCause() == null && suppressed.length > 0 ? suppressed[0] : failure.getCause();
+        return cause == null ? UnusableNode.UNREACHABLE : reason(cause);
+    }
+
     static Failure of(JedisException e) {
+        if (e instanceof NodeFailedException
+                && e.getCause() instanceof JedisDataException reply
+                && isNodeUnusable(reply)) {
+            return NOT_EXECUTED;
+        }
         if (e instanceof JedisDataException) {
             String message = String.valueOf(e.getMessage());
             if (UNUSABLE.stream().anyMatch(message::contains)) {

@@ -4,12 +4,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.document.UnusableNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import redis.clients.jedis.JedisPubSub;
@@ -71,8 +73,10 @@ public final class RedisConnection implements AutoCloseable {
                 breaker::isClosed,
                 () -> {
                     breaker.reset();
-                    subscriptions.endAll();
-                });
+                    subscriptions.disconnect(node -> true);
+                },
+                // Otherwise near caches would miss invalidations on a node that has failed or was replaced.
+                () -> subscriptions.disconnect(node -> !primaries.usable().test(node)));
         this.calls = new GuardedCalls(cluster, settings, meters, breaker, supervisor);
         for (CallQueue.Kind kind : CallQueue.Kind.values()) {
             queues.put(kind, new CallQueue(this, kind, settings.commandTimeout()));
@@ -203,7 +207,21 @@ public final class RedisConnection implements AutoCloseable {
 
     /** Whether the last calls were answered. */
     public boolean isReachable() {
-        return supervisor.isConnected() && breaker.isClosed() && nodes.allHealthy();
+        return supervisor.isConnected() && supervisor.outage() == null && breaker.isClosed() && nodes.allHealthy();
+    }
+
+    /** Returns the nodes that cannot be used, ordered by address. Makes no call to Redis. */
+    public List<UnusableNode> unusableNodes() {
+        Map<String, String> reasons = new TreeMap<>(replicas.unusable());
+        reasons.putAll(nodes.unusable());
+        ClientSupervisor.Outage outage = supervisor.outage();
+        if (outage != null) {
+            List<?> failed = outage.located() ? primaries.all().get() : entry.endpoints();
+            failed.forEach(node -> reasons.put(node.toString(), outage.reason()));
+        }
+        return reasons.entrySet().stream()
+                .map(node -> new UnusableNode(cluster, node.getKey(), node.getValue()))
+                .toList();
     }
 
     /** Whether keys lie on several primaries, so that calls can't share a pipeline. */
@@ -223,7 +241,7 @@ public final class RedisConnection implements AutoCloseable {
     public void retire() {
         handover.retire();
         closed = true;
-        subscriptions.endAll();
+        subscriptions.close();
     }
 
     /**
@@ -275,7 +293,7 @@ public final class RedisConnection implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        subscriptions.endAll();
+        subscriptions.close();
         replicas.close();
         supervisor.close();
     }

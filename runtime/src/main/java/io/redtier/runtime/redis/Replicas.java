@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -20,7 +21,6 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -65,7 +65,9 @@ final class Replicas implements AutoCloseable {
         this.factory = factory;
     }
 
-    private record Replica(HostAndPort address, UnifiedJedis client, Breaker breaker) {}
+    /** @param lastFailure see {@link Failure#reason} */
+    private record Replica(
+            HostAndPort address, UnifiedJedis client, Breaker breaker, AtomicReference<String> lastFailure) {}
 
     private record Watched(Connection connection, ReplicaOffsets offsets) {}
 
@@ -108,6 +110,7 @@ final class Replicas implements AutoCloseable {
                 // Such as MOVED: the replica is healthy.
                 replica.breaker.abstained();
             } else {
+                replica.lastFailure.set(Failure.reason(e));
                 replica.breaker.failed(started, e);
             }
             return null;
@@ -115,6 +118,23 @@ final class Replicas implements AutoCloseable {
             replica.breaker.abstained();
             throw e;
         }
+    }
+
+    /** Without reads, a replica that has recovered would still be reported as unusable. */
+    private static void probeIfSuspended(Replica replica) {
+        if (!replica.breaker.isClosed() && replica.breaker.permits()) {
+            ask(replica, UnifiedJedis::ping);
+        }
+    }
+
+    /** Returns the reason for each replica that its primary lists, but from which reads are suspended. */
+    Map<String, String> unusable() {
+        Map<String, String> reasons = new HashMap<>();
+        close.values().stream()
+                .flatMap(List::stream)
+                .filter(replica -> !replica.breaker.isClosed())
+                .forEach(replica -> reasons.put(replica.address.toString(), replica.lastFailure.get()));
+        return reasons;
     }
 
     private synchronized void watch() {
@@ -140,6 +160,7 @@ final class Replicas implements AutoCloseable {
             });
             now.forEach(primary -> close.put(primary, replicasOf(primary)));
             forgetUnused();
+            known.values().forEach(Replicas::probeIfSuspended);
         } catch (RuntimeException | Error e) {
             // The next poll may succeed: no exception may end this task.
             close.clear();
@@ -159,11 +180,13 @@ final class Replicas implements AutoCloseable {
             List<Replica> replicas = new ArrayList<>();
             for (HostAndPort address : watch.offsets.closeBehind(role, System.nanoTime())) {
                 replicas.add(known.computeIfAbsent(
-                        address, one -> new Replica(one, factory.apply(one), new Breaker(one.toString()))));
+                        address,
+                        one -> new Replica(
+                                one, factory.apply(one), new Breaker(one.toString()), new AtomicReference<>())));
             }
             return replicas;
         } catch (JedisException e) {
-            if (e instanceof JedisAccessControlException || Failure.of(e) == Failure.ANSWERED) {
+            if (Failure.of(e) == Failure.ANSWERED) {
                 if (!refused) {
                     LOG.warn(
                             "caches with readFrom PreferReplica read from the primary of {}, because the Redis user"

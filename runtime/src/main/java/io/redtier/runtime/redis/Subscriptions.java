@@ -1,23 +1,28 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.thread.DaemonThreads;
+import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Runs the subscriptions of one Redis cluster, each over its own connection. Thread-safe. */
 final class Subscriptions {
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
-    private final Set<JedisPubSub> running = ConcurrentHashMap.newKeySet();
+    private final Set<SubscriberConnection> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
 
     /**
      * Runs a subscription until it ends or is silent for too long; blocks its thread.
@@ -25,27 +30,43 @@ final class Subscriptions {
      * @throws JedisException if the connection breaks
      */
     void run(HostAndPort address, JedisClientConfig config, JedisPubSub subscription, String... channels) {
-        running.add(subscription);
         // Not from the pool, which is for calls.
-        try (Jedis own = new Jedis(address, config)) {
-            own.subscribe(subscription, channels);
+        SubscriberConnection own = new SubscriberConnection(address, config, subscription);
+        running.add(own);
+        try {
+            if (!closed) {
+                subscription.proceed(own, channels);
+            }
         } catch (JedisException e) {
-            if (!(e.getCause() instanceof SocketTimeoutException)) {
+            if (!own.ended && !(e.getCause() instanceof SocketTimeoutException)) {
                 throw e;
             }
-            LOG.debug("the subscription to {} stopped responding", List.of(channels));
+            LOG.debug("the subscription to {} was disconnected or stopped responding", List.of(channels));
         } finally {
-            running.remove(subscription);
+            running.remove(own);
+            own.end();
         }
     }
 
     /** Pings all subscriptions. */
     void pingAll() {
-        running.forEach(subscription -> act(subscription, JedisPubSub::ping));
+        running.forEach(connection -> act(connection.subscription, JedisPubSub::ping));
     }
 
-    void endAll() {
-        running.forEach(Subscriptions::end);
+    /** Ends the subscriptions on some nodes by closing their sockets: a node that hangs would not confirm UNSUBSCRIBE. */
+    void disconnect(Predicate<HostAndPort> nodes) {
+        for (SubscriberConnection connection : List.copyOf(running)) {
+            if (nodes.test(connection.node) && running.remove(connection)) {
+                // Closing a TLS socket can wait for the node.
+                DaemonThreads.create(connection::end, "redtier-unsubscribe").start();
+            }
+        }
+    }
+
+    /** Ends all subscriptions, including those that are still connecting. */
+    void close() {
+        closed = true;
+        disconnect(node -> true);
     }
 
     static void end(JedisPubSub subscription) {
@@ -61,6 +82,36 @@ final class Subscriptions {
                 }
             } catch (JedisException e) {
                 LOG.debug("a subscription had already lost its connection", e);
+            }
+        }
+    }
+
+    private static final class SubscriberConnection extends Connection {
+        private final HostAndPort node;
+        private final JedisPubSub subscription;
+        private volatile boolean ended;
+
+        SubscriberConnection(HostAndPort node, JedisClientConfig config, JedisPubSub subscription) {
+            super(node, config);
+            this.node = node;
+            this.subscription = subscription;
+        }
+
+        /** For a command on a closed connection, Jedis would open a socket that is never read or closed. */
+        @Override
+        public void connect() {
+            if (ended) {
+                throw new JedisConnectionException("the subscription has ended");
+            }
+            super.connect();
+        }
+
+        void end() {
+            ended = true;
+            try {
+                forceDisconnect();
+            } catch (IOException e) {
+                LOG.debug("the connection of a subscription did not close cleanly", e);
             }
         }
     }

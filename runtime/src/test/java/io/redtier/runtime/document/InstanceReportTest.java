@@ -21,4 +21,19 @@ class InstanceReportTest {
         assertThat(later.caches()).containsEntry("pages", new CacheCounts(1, 2, 3, 4, 5));
         assertThat(InstanceReport.read(later.write())).contains(later);
     }
+
+    @Test
+    void unusableNodesAreOptional() {
+        InstanceReport earlier = InstanceReport.read("{\"instance\": \"a\", \"revision\": \"r\"}")
+                .orElseThrow();
+        assertThat(earlier.unusableNodes()).isEmpty();
+        assertThat(earlier.write()).doesNotContain("unusableNodes");
+
+        InstanceReport later = InstanceReport.read("""
+                {"instance": "a", "revision": "r",
+                 "unusableNodes": [{"cluster": "a/b", "address": "10.0.0.7:6379", "reason": "New", "since": 1}]}
+                """).orElseThrow();
+        assertThat(later.unusableNodes()).containsExactly(new UnusableNode("a/b", "10.0.0.7:6379", "New"));
+        assertThat(InstanceReport.read(later.write())).contains(later);
+    }
 }

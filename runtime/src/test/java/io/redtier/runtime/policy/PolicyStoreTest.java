@@ -56,6 +56,9 @@ class PolicyStoreTest {
     @Test
     void reportsWhatIsInForceAndWhyTheNextDocumentIsNot() {
         assertThat(store.report(Set.of()))
+                .usingRecursiveComparison()
+                // It depends on whether the first attempt to connect has failed yet.
+                .ignoringFields("unusableNodes")
                 .isEqualTo(new InstanceReport(
                         "catalog-0",
                         1,

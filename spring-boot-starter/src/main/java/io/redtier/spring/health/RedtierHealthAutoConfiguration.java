@@ -2,7 +2,9 @@ package io.redtier.spring.health;
 
 import io.redtier.runtime.Health;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.UnusableNode;
 import io.redtier.spring.RedtierAutoConfiguration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -25,6 +27,18 @@ public class RedtierHealthAutoConfiguration {
         return health.policyLoaded() && !health.clusters().containsValue(false);
     }
 
+    private static Map<String, Object> details(Health health) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("generation", health.generation());
+        details.putAll(health.clusters());
+        if (!health.unusableNodes().isEmpty()) {
+            details.put(
+                    "unusableNodes",
+                    health.unusableNodes().stream().map(UnusableNode::toString).toList());
+        }
+        return details;
+    }
+
     /** Spring Boot 4. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
@@ -38,8 +52,7 @@ public class RedtierHealthAutoConfiguration {
                 return (isComplete(health)
                                 ? org.springframework.boot.health.contributor.Health.up()
                                 : org.springframework.boot.health.contributor.Health.unknown())
-                        .withDetail("generation", health.generation())
-                        .withDetails(Map.copyOf(health.clusters()))
+                        .withDetails(details(health))
                         .build();
             };
         }
@@ -58,8 +71,7 @@ public class RedtierHealthAutoConfiguration {
                 return (isComplete(health)
                                 ? org.springframework.boot.actuate.health.Health.up()
                                 : org.springframework.boot.actuate.health.Health.unknown())
-                        .withDetail("generation", health.generation())
-                        .withDetails(Map.copyOf(health.clusters()))
+                        .withDetails(details(health))
                         .build();
             };
         }

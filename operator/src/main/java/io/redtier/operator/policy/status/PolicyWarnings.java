@@ -33,6 +33,7 @@ public final class PolicyWarnings {
             SUSPENDED,
             PATHS_NEVER_MATCH,
             CLIENTS_COUNT_AS_ONE,
+            DegradedInstances.TYPE,
             IdentityWarnings.CREDENTIALS_EXPOSED,
             IdentityWarnings.ISSUER_KEYS_UNAVAILABLE);
 
@@ -62,6 +63,7 @@ public final class PolicyWarnings {
         clients(policy, publishResults).ifPresent(warnings::add);
         IdentityWarnings.exposedCredentials(policy).ifPresent(warnings::add);
         IdentityWarnings.unavailableKeys(policy, publishResults).ifPresent(warnings::add);
+        DegradedInstances.condition(policy, publishResults).ifPresent(warnings::add);
         return warnings;
     }
 

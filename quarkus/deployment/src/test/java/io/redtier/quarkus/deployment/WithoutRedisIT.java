@@ -74,6 +74,9 @@ class WithoutRedisIT {
         await("the policies are in force").atMost(Duration.ofSeconds(30)).until(() -> redtier.generation() == 4);
         goesOn();
         given().get("/q/health/ready").then().body("checks.find { it.name == 'redtier' }.data.'a/a'", equalTo(false));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(given().get("/q/health/ready").asString())
+                        .containsPattern("\"unusableNodes\": ?\"a/a 127.0.0.1:[0-9]+ Unreachable\""));
     }
 
     private void goesOn() {

@@ -2,8 +2,10 @@ package io.redtier.quarkus.health;
 
 import io.redtier.runtime.Health;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.UnusableNode;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -26,6 +28,11 @@ public class RedtierHealthCheck implements HealthCheck {
         HealthCheckResponseBuilder response =
                 HealthCheckResponse.named("redtier").up().withData("generation", health.generation());
         health.clusters().forEach(response::withData);
+        if (!health.unusableNodes().isEmpty()) {
+            response.withData(
+                    "unusableNodes",
+                    health.unusableNodes().stream().map(UnusableNode::toString).collect(Collectors.joining(", ")));
+        }
         return response.build();
     }
 }

@@ -1,0 +1,134 @@
+package io.redtier.runtime.redis;
+
+import io.redtier.runtime.thread.DaemonThreads;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.providers.ClusterConnectionProvider;
+
+/**
+ * Refreshes the slot map of a Redis Cluster in the background, and probes its primaries. Failures and recoveries are
+ * therefore noticed without traffic. Thread-safe.
+ */
+final class ClusterMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
+    private static final long REFRESH_MILLIS = 200;
+    private static final long CHECK_SECONDS = 10;
+
+    private final ClusterConnectionProvider cluster;
+    private final ClusterNodes nodes;
+    private final Consumer<HostAndPort> ping;
+    private final Consumer<Set<String>> onRefresh;
+    private final AtomicBoolean refreshing = new AtomicBoolean();
+    private final ScheduledExecutorService worker =
+            Executors.newSingleThreadScheduledExecutor(task -> DaemonThreads.create(task, "redtier-slots"));
+
+    /**
+     * @param ping      pings a node through its circuit breaker, and throws if that fails
+     * @param onRefresh receives the names of the primaries
+     */
+    ClusterMonitor(
+            ClusterConnectionProvider cluster,
+            ClusterNodes nodes,
+            Consumer<HostAndPort> ping,
+            Consumer<Set<String>> onRefresh) {
+        this.cluster = cluster;
+        this.nodes = nodes;
+        this.ping = ping;
+        this.onRefresh = onRefresh;
+    }
+
+    void start() {
+        nodes.setPrimaries(slotOwners());
+        Future<?> unused = worker.scheduleWithFixedDelay(this::check, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+        // The previous client may have left failed nodes.
+        refreshWhileNeeded();
+    }
+
+    void refreshSoon() {
+        if (refreshing.compareAndSet(false, true)) {
+            try {
+                Future<?> unused = worker.schedule(this::refresh, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the client was closed in the meantime");
+            }
+        }
+    }
+
+    private void refreshWhileNeeded() {
+        if (!nodes.toProbe().isEmpty()) {
+            refreshSoon();
+        }
+    }
+
+    private void refresh() {
+        refreshing.set(false);
+        try {
+            cluster.renewSlotCache();
+            List<HostAndPort> owners = slotOwners();
+            // A closed client has no slots, and its successor uses the same ClusterNodes.
+            if (!worker.isShutdown()) {
+                onRefresh.accept(nodes.setPrimaries(owners));
+            }
+        } catch (RuntimeException | Error e) {
+            // The next failed call tries again.
+            LOG.debug("could not refresh the slot map", e);
+        }
+        nodes.toProbe().forEach(this::probe);
+        refreshWhileNeeded();
+    }
+
+    /** Jedis does not update its own list of primaries after a failover. */
+    private List<HostAndPort> slotOwners() {
+        return IntStream.range(0, Protocol.CLUSTER_HASHSLOTS)
+                .mapToObj(cluster::getNode)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    private void probe(String node) {
+        if (worker.isShutdown()) {
+            return;
+        }
+        try {
+            ping.accept(HostAndPort.from(node));
+            nodes.probeSucceeded(node);
+        } catch (NodeFailedException e) {
+            nodes.probeFailed(node);
+            LOG.debug("node {} is still down", node, e);
+        } catch (RuntimeException | Error e) {
+            LOG.debug("could not probe node {}", node, e);
+        }
+    }
+
+    /** A failed ping starts a refresh, as any failed call does. */
+    private void check() {
+        for (HostAndPort primary : nodes.primaries()) {
+            try {
+                if (!worker.isShutdown()) {
+                    ping.accept(primary);
+                }
+            } catch (RuntimeException | Error e) {
+                LOG.debug("node {} did not respond to a periodic check", primary, e);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.shutdownNow();
+    }
+}

@@ -1,0 +1,28 @@
+package io.redtier.sidecar;
+
+import io.redtier.runtime.Redtier;
+import io.redtier.sidecar.config.SidecarConfig;
+import java.time.Duration;
+import java.util.List;
+
+/** Starts sidecars for the tests of other packages. */
+public final class Sidecars {
+    private Sidecars() {}
+
+    /** Starts a sidecar on free loopback ports. */
+    public static Sidecar start(Origin app, Redtier.Builder policies) {
+        Sidecar sidecar = new Sidecar(
+                new SidecarConfig(
+                        "127.0.0.1",
+                        0,
+                        "127.0.0.1",
+                        app.port(),
+                        SidecarConfig.AppProtocol.Http1,
+                        0,
+                        List.of(),
+                        Duration.ofSeconds(5)),
+                policies);
+        sidecar.start();
+        return sidecar;
+    }
+}
