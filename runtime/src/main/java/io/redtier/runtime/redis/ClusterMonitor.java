@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.providers.ClusterConnectionProvider;
 
 /**
@@ -105,6 +106,9 @@ final class ClusterMonitor implements AutoCloseable {
         }
         try {
             ping.accept(HostAndPort.from(node));
+            nodes.probeSucceeded(node);
+        } catch (JedisDataException e) {
+            // Such as MISCONF or BUSY: the node responds.
             nodes.probeSucceeded(node);
         } catch (NodeFailedException e) {
             nodes.probeFailed(node);

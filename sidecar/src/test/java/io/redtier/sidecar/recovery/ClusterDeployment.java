@@ -117,6 +117,11 @@ final class ClusterDeployment extends Deployment {
         });
     }
 
+    @Override
+    void toleratePauses(boolean tolerate) {
+        dataNodes.forEach(node -> node.run("CONFIG", "SET", "cluster-node-timeout", tolerate ? "15000" : "2000"));
+    }
+
     /** Moves the slots of one key of each feature, of the instance reports and of a write-behind partition. */
     void moveSlots(Random random) {
         List<RestartableRedis> primaries = primaries();

@@ -58,6 +58,11 @@ class Deployment implements AutoCloseable {
         throw new UnsupportedOperationException("standalone mode has no failover");
     }
 
+    /** Sets whether a primary of a Redis Cluster can pause for several seconds without a failover. */
+    void toleratePauses(boolean tolerate) {
+        // Applies only to Cluster mode.
+    }
+
     /** Waits until all live processes agree on the primaries, and all replicas are in sync. */
     void awaitHealthy() {
         // A standalone server is healthy as soon as it has started.

@@ -64,9 +64,13 @@ enum Fault {
         Duration duration = Duration.ofMillis(500L + random.nextInt(2000));
         switch (this) {
             case PAUSE -> {
+                // After a failover, clients forget the node. Without one, they must use it again.
+                redis.toleratePauses(random.nextBoolean());
                 process.server().suspend();
                 last(duration.plusMillis(2500));
                 process.server().resume();
+                last(Duration.ofMillis(300));
+                redis.toleratePauses(false);
             }
             case KILL -> {
                 primary.crash();

@@ -27,10 +27,10 @@ final class Policies {
              "locks": {"orders": {"lease": "3s", "maxWait": "2s", "fencing": true}},
              "limits": {
                "requests": {"algorithm": "TokenBucket", "rate": {"limit": 1000, "window": "1s"},
-                            "key": [{"from": "Header", "name": "X-User-Id"}], "when": {"paths": ["/limited"]},
+                            "key": [{"from": "Query", "name": "user"}], "when": {"paths": ["/limited"]},
                             "onRedisFailure": "Deny", "keyPrefix": "rl:requests:"},
                "exports": {"algorithm": "Concurrency", "rate": {"limit": 1}, "lease": "3s",
-                           "key": [{"from": "Header", "name": "X-User-Id"}], "when": {"paths": ["/exports"]},
+                           "key": [{"from": "Query", "name": "user"}], "when": {"paths": ["/exports"]},
                            "onRedisFailure": "Deny", "keyPrefix": "rl:exports:"}}}
             """;
 

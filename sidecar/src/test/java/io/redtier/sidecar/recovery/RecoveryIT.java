@@ -3,7 +3,6 @@ package io.redtier.sidecar.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.document.ClusterEntry.Mode;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code recovery.parallel} (how many seeds run concurrently).
  */
 class RecoveryIT {
-    /** This seed has short faults, including a pause of a primary in Cluster mode. */
-    private static final long QUICK_SEED = 428;
+    /** This seed has short faults, including a pause of a primary in Cluster mode without a failover. */
+    private static final long QUICK_SEED = 13565;
 
     private static final long FIRST_SEED = Long.getLong("recovery.seed", QUICK_SEED);
     private static final int SEEDS =

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.ClusterEntry.Mode;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -3,21 +3,15 @@ package io.redtier.sidecar.recovery;
 import static io.redtier.sidecar.recovery.Load.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
-import java.net.Proxy;
 import io.redtier.sidecar.Origin;
 import io.redtier.sidecar.Sidecar;
 import io.redtier.sidecar.Sidecars;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 
 /** Uses the rate limits, the response cache and the health endpoint of a sidecar. */
 final class SidecarOperations implements AutoCloseable {
@@ -36,34 +30,40 @@ final class SidecarOperations implements AutoCloseable {
         app.answer("/limited");
         for (String key : redis.keys()) {
             // Without Redis, the limit denies.
-            load.add("sidecar limit " + key, value -> assertThat(send("GET", sidecar.port(), "/limited", key).status()).isEqualTo(200));
+            load.add("sidecar limit " + key, value -> assertThat(
+                            send("GET", sidecar.port(), "/limited?user=" + key).status())
+                    .isEqualTo(200));
             load.add("sidecar cache " + key, value -> changeAndRead("/pages/" + key, value));
         }
-        load.add("sidecar health", value -> assertThat(send("GET", sidecar.managementPort(), "/health/ready", "probe").body())
+        load.add("sidecar health", value -> assertThat(
+                        send("GET", sidecar.managementPort(), "/health/ready").body())
                 .contains("\"shop/shop\":true")
                 .doesNotContain("unusableNodes"));
     }
 
     private void changeAndRead(String path, String value) throws IOException {
         app.answer(path, request -> request.response().end(value));
-        send("DELETE", sidecar.port(), path, "editor");
-        send("GET", sidecar.port(), path, "visitor");
+        send("DELETE", sidecar.port(), path);
+        send("GET", sidecar.port(), path);
         soon(() -> {
-            Response response = send("GET", sidecar.port(), path, "visitor");
+            Response response = send("GET", sidecar.port(), path);
             assertThat(response.body()).isEqualTo(value);
             assertThat(response.cacheStatus()).startsWith("redtier; hit");
         });
     }
 
     /** A blocking client costs a fraction of the CPU time of {@code HttpClient}. */
-    private static Response send(String method, int port, String path, String user) throws IOException {
-        HttpURLConnection request = (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection(Proxy.NO_PROXY);
+    private static Response send(String method, int port, String path) throws IOException {
+        HttpURLConnection request = (HttpURLConnection)
+                URI.create("http://127.0.0.1:" + port + path).toURL().openConnection(Proxy.NO_PROXY);
         request.setRequestMethod(method);
-        request.setRequestProperty("X-User-Id", user);
         request.setReadTimeout(30_000);
         int status = request.getResponseCode();
         try (InputStream body = status < 400 ? request.getInputStream() : request.getErrorStream()) {
-            return new Response(status, request.getHeaderField("Cache-Status"), new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            return new Response(
+                    status,
+                    request.getHeaderField("Cache-Status"),
+                    new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 
