@@ -5,6 +5,7 @@ import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayStatus;
 import io.redtier.relay.shard.Settings;
 import io.redtier.relay.source.Connector;
+import io.redtier.runtime.document.AddressRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +31,14 @@ public final class Relay implements AutoCloseable {
     private final Map<Integer, Listener> listeners = new HashMap<>();
     private final ScheduledExecutorService reloading =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "configuration"));
+    private final AddressRule addresses;
     private volatile RelayConfig config;
     private Connector connector;
     private String fileContent;
     private boolean closed;
 
-    private Relay(Path file, String host) {
+    private Relay(Path file, String host, AddressRule addresses) {
+        this.addresses = addresses;
         this.file = file;
         this.host = host;
     }
@@ -54,7 +57,8 @@ public final class Relay implements AutoCloseable {
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Relay relay = new Relay(
                 Path.of(environment.getOrDefault(RelayConfig.VARIABLE, "")),
-                environment.getOrDefault("REDTIER_LISTEN_HOST", "0.0.0.0"));
+                environment.getOrDefault("REDTIER_LISTEN_HOST", "0.0.0.0"),
+                AddressRule.parse(environment.getOrDefault(AddressRule.VARIABLE, "")));
         try {
             relay.load();
         } catch (IOException | IllegalArgumentException e) {
@@ -96,7 +100,7 @@ public final class Relay implements AutoCloseable {
             return;
         }
         if (connector == null || !connector.source().equals(next.source())) {
-            connector = new Connector(next.source());
+            connector = new Connector(next.source(), addresses);
         }
         config = next;
         List<Integer> ports = next.shards().stream().map(Shard::port).toList();

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.UseConsent;
+import io.redtier.operator.externalredis.ManagedServers;
 import io.redtier.operator.migration.Migration;
 import io.redtier.operator.migration.SourceCheck;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -68,6 +69,9 @@ final class SourceChecks {
                     "a copy reads all keys of the ExternalRedis, so it needs the opt-in label: "
                             + UseConsent.command("externalredis", name, namespace));
         }
+        ManagedServers.denial(external).ifPresent(why -> {
+            throw new FollowException(NOT_ALLOWED, "ExternalRedis " + name + ": " + why);
+        });
         return external;
     }
 
