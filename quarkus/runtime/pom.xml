@@ -34,6 +34,12 @@
       <groupId>com.fasterxml.jackson.module</groupId>
       <artifactId>jackson-module-parameter-names</artifactId>
     </dependency>
+    <!-- For applications with quarkus-scheduler or quarkus-quartz. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-scheduler-api</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- For applications with quarkus-rest. -->
     <dependency>
       <groupId>io.quarkus.resteasy.reactive</groupId>

@@ -1,7 +1,8 @@
 -- Takes or keeps a partition for one flusher and reads the newest changes of keys, in the order of the stream, once there
 -- are enough or the oldest is old enough. Changes for which a newer one of their key waits are removed unread.
 -- Source: the lease and fencing token of a lock, see lock_acquire.lua.
--- KEYS 1 owner of the partition, 2 last fencing token, 3 stream of changes, 4 hash of each key's newest change
+-- KEYS 1 owner of the partition, 2 last fencing token, 3 stream of changes, 4 hash of each key's newest change,
+--   5 hash of unreadable changes, see behind_unreadable.lua
 -- ARGV 1 flusher (random), 2 its lease in ms, 3 most changes to read, 4 age in ms at which a change waits no longer, 5 id
 --   of the change after which to read, "" for the first, 6 how many were passed by before it, 7 most bytes to read: more
 --   only for a single change, 8 the token with which the caller has come to there
@@ -43,6 +44,15 @@ if redis.call('XLEN', KEYS[3]) - passed < most and age >= 0 and age < tonumber(A
 end
 local longest = tonumber(ARGV[7])
 local taken, seen, read = 0, 0, 0
+local skips = last ~= '' and redis.call('EXISTS', KEYS[5]) == 1
+-- The flusher does not remember the unreadable changes that it has passed. One that is left would be written over this one.
+local function supersede_unreadable(key, id)
+  local older = string.match(redis.call('HGET', KEYS[5], key) or '', '^(.*) ')
+  if older and older ~= id then
+    redis.call('XDEL', KEYS[3], older)
+    redis.call('HDEL', KEYS[5], key)
+  end
+end
 while #page > 0 do
   for _, change in ipairs(page) do
     local id, key, value = change[1], change[2][2], change[2][4]
@@ -54,6 +64,9 @@ while #page > 0 do
       if #reply > 3 and taken + size > longest then
         reply[2] = 1
         return reply
+      end
+      if skips and newest then
+        supersede_unreadable(key, id)
       end
       taken = taken + size
       reply[#reply + 1] = {id, key, value}

@@ -1,8 +1,10 @@
 package io.redtier.runtime;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -59,5 +61,16 @@ public interface AsyncCache<T> {
     /** As {@link #invalidateTags(Collection)}. */
     default CompletionStage<Boolean> invalidateTags(String... tags) {
         return invalidateTags(Arrays.asList(tags));
+    }
+
+    /** As {@link Cache#withTtl(Duration)}. */
+    default AsyncCache<T> withTtl(Duration ttl) {
+        Objects.requireNonNull(ttl, "ttl");
+        return withTtl((key, value) -> ttl);
+    }
+
+    /** As {@link Cache#withTtl(CacheExpiry)}. */
+    default AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support a TTL per value");
     }
 }

@@ -1,9 +1,11 @@
 package io.redtier.runtime;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,8 +31,8 @@ public interface Cache<T> {
     Lookup<T> get(String key, CacheLoader<? extends T> loader);
 
     /**
-     * One property of a value. Where values are stored as {@code Hash} only that field is read, in one round trip;
-     * else, and on a miss, it is taken from the value as {@link #get} gives it.
+     * One property of a value. Where values are stored as {@code Hash}, usually only that field and one short field are
+     * read, in one round trip; else, and on a miss, it is taken from the value as {@link #get} gives it.
      *
      * @param field the property's name in JSON
      * @param type  what to read it as
@@ -168,5 +170,22 @@ public interface Cache<T> {
     /** As {@link #invalidateTags(Collection)}. */
     default boolean invalidateTags(String... tags) {
         return invalidateTags(Arrays.asList(tags));
+    }
+
+    /**
+     * Returns a view of this cache whose values expire after this time, or after the TTL of the policy if that is shorter.
+     * A value is not cached if the time is below one millisecond. Creating a view is cheap.
+     */
+    default Cache<T> withTtl(Duration ttl) {
+        Objects.requireNonNull(ttl, "ttl");
+        return withTtl((key, value) -> ttl);
+    }
+
+    /**
+     * As {@link #withTtl(Duration)}, with a TTL that is derived from each value. It replaces the TTL of this view, and applies
+     * to every value that the view puts, loads or refreshes. With write-behind, only reads cache a value.
+     */
+    default Cache<T> withTtl(CacheExpiry<? super T> expiry) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support a TTL per value");
     }
 }

@@ -16,6 +16,9 @@ import java.lang.annotation.Target;
  * {@link java.util.concurrent.CompletionStage}, the lock is held until that is complete. For a fencing token, or to stop
  * when the lock is lost, use {@link Lock}.
  *
+ * <p>On a {@code @Scheduled} method of Spring or Quarkus, each tick runs in one instance, and the other instances skip it
+ * without an error. Calls that do not come from the scheduler are never skipped.
+ *
  * <pre>{@code
  * @Locked(value = "payment", key = "#order.id")
  * public void pay(Order order) { ... }

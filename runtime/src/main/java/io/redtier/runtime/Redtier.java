@@ -10,6 +10,7 @@ import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.json.PayloadFormat;
+import io.redtier.runtime.lock.ScheduledRuns;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
@@ -131,6 +132,11 @@ public final class Redtier implements AutoCloseable {
     /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */
     public ObjectCaches objectCaches() {
         return objectCaches;
+    }
+
+    /** Returns what runs each tick of a framework's scheduled methods in one instance. Not for applications. */
+    public ScheduledRuns scheduledRuns() {
+        return handles.scheduledRuns();
     }
 
     /** Returns the running workers and flushers, for the lifecycle of a framework. Not for applications. */

@@ -2,6 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
@@ -45,9 +46,9 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     }
 
     /** Creates a view whose misses wait together with those of the cache. */
-    private AsyncPolicyCache(AsyncPolicyCache<T> cache, CacheTagger<? super T> tagger) {
+    private AsyncPolicyCache(AsyncPolicyCache<T> cache, SnapshotSource<T> snapshots) {
         this.name = cache.name;
-        this.snapshots = cache.snapshots.taggedBy(tagger);
+        this.snapshots = snapshots;
         this.refresher = cache.refresher;
         this.meters = cache.meters;
         this.operations = cache.operations;
@@ -200,7 +201,12 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
 
     @Override
     public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
-        return new AsyncPolicyCache<>(this, tagger);
+        return new AsyncPolicyCache<>(this, snapshots.taggedBy(tagger));
+    }
+
+    @Override
+    public AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
+        return new AsyncPolicyCache<>(this, snapshots.withTtl(expiry));
     }
 
     @Override

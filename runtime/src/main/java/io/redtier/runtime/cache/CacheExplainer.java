@@ -69,16 +69,16 @@ final class CacheExplainer {
     }
 
     /** The mean of {@code -ln(rand)} is 1. */
-    private static Duration nextRefresh(CacheEntry policy, Duration ttl, int loadMillis) {
+    private static Duration nextRefresh(CacheEntry policy, Duration ttl, int timing) {
         if (!EarlyRefresh.isActive(policy)) {
             return null;
         }
-        long before = policy.refreshAhead() == null
-                ? 0
-                : policy.refreshAhead().threshold().toMillis();
+        long before = policy.refreshAhead() == null ? 0 : EarlyRefresh.thresholdMillis(policy, timing);
         if (policy.stampedeProtection().mode() == StampedeProtection.Mode.Probabilistic) {
             before = Math.max(
-                    before, Math.round(loadMillis * policy.stampedeProtection().beta()));
+                    before,
+                    Math.round(EarlyRefresh.loadMillis(timing)
+                            * policy.stampedeProtection().beta()));
         }
         return Duration.ofMillis(Math.max(0, ttl.toMillis() - before));
     }

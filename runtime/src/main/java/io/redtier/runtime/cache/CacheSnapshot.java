@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param hotKeys     counts the keys that are read
  * @param generations the current generation of the cache
  * @param tagging     gives values their tags, and checks them
+ * @param expiry      gives values their TTL; null if the caller sets none
  * @param near        the near cache; null if the policy has none
  * @param clock       for the expiry of values
  * @param renewals    scheduler that extends the leases of writers
@@ -53,6 +55,7 @@ record CacheSnapshot<T>(
         HotKeys hotKeys,
         Generations generations,
         Tagging<T> tagging,
+        CacheExpiry<? super T> expiry,
         NearCache<T> near,
         Clock clock,
         ScheduledExecutorService renewals,
@@ -73,6 +76,15 @@ record CacheSnapshot<T>(
 
     /** Returns the same cache for a caller whose values also get these tags. */
     CacheSnapshot<T> taggedBy(CacheTagger<? super T> tagger) {
+        return view(tagging.and(tagger), expiry);
+    }
+
+    /** Returns the same cache for a caller whose values get this TTL. */
+    CacheSnapshot<T> withTtl(CacheExpiry<? super T> other) {
+        return view(tagging, other);
+    }
+
+    private CacheSnapshot<T> view(Tagging<T> viewTagging, CacheExpiry<? super T> viewExpiry) {
         return new CacheSnapshot<>(
                 active,
                 name,
@@ -82,7 +94,8 @@ record CacheSnapshot<T>(
                 meters,
                 hotKeys,
                 generations,
-                tagging.and(tagger),
+                viewTagging,
+                viewExpiry,
                 near,
                 clock,
                 renewals,

@@ -118,6 +118,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 policies.reports().hotKeys(name),
                 generations,
                 new Tagging<>(tagLog, null),
+                null,
                 near,
                 time.clock(),
                 workers.renewals(),

@@ -28,6 +28,11 @@ final class Compression {
         return compressed.toByteArray();
     }
 
+    /** Returns whether a stored value is compressed. */
+    static boolean isPacked(byte[] stored) {
+        return stored.length > 0 && stored[0] == GZIP;
+    }
+
     /** What was packed and stored from {@code start} on. */
     static byte[] unpack(byte[] stored, int start) throws IOException {
         return unpack(stored, start, Integer.MAX_VALUE);

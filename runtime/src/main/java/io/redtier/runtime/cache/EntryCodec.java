@@ -3,6 +3,7 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -22,5 +23,10 @@ interface EntryCodec<T> {
     /** Returns the tags that a value carries itself. */
     default Collection<String> tags(T value) {
         return List.of();
+    }
+
+    /** Returns the TTL that a value carries itself, or null. */
+    default Duration ttl(T value) {
+        return null;
     }
 }

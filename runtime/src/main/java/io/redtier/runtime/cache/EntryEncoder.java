@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Decides whether a cache stores a value and for how long, and encodes the value with its metadata. */
 final class EntryEncoder {
+    private static final Duration MIN_TTL = Duration.ofMillis(1);
 
     private EntryEncoder() {}
 
@@ -54,12 +55,18 @@ final class EntryEncoder {
         }
     }
 
-    /** As {@link #encode(CacheSnapshot, String, Object, CacheVersion, int)}, with a given ttl. */
+    /** As {@link #encode(CacheSnapshot, String, Object, CacheVersion, int)}, with a limit instead of the policy's TTL. */
     static <T> EncodedEntry<T> encode(
-            CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration ttl) {
+            CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration limit) {
         if (cache.policy().suspended()) {
             return null;
         }
+        Duration own = ownTtl(cache, key, value);
+        if (own != null && own.compareTo(MIN_TTL) < 0) {
+            return null;
+        }
+        boolean shortened = own != null && own.compareTo(limit) < 0;
+        Duration ttl = shortened ? own : limit;
         boolean marker = value instanceof CacheSteps.Marker && cache.tagging().isEnabled();
         EntryTags tags;
         try {
@@ -72,8 +79,9 @@ final class EntryEncoder {
         boolean early = !cache.codec().isAbsence(value) && EarlyRefresh.isWanted(cache.policy());
         // A near cache must know when the value expires.
         boolean timed = early || cache.near() != null;
+        int timing = shortened ? EarlyRefresh.timing(cache.policy(), loadMillis, ttl) : loadMillis;
         EntryMetadata metadata = new EntryMetadata(
-                generation, timed ? cache.clock().millis() + ttl.toMillis() : 0, early ? loadMillis : 0, tags);
+                generation, timed ? cache.clock().millis() + ttl.toMillis() : 0, early ? timing : 0, tags);
         try {
             List<byte[]> parts = TaggedFormat.encode(
                     cache.codec(), value, metadata, cache.policy().storage());
@@ -96,6 +104,24 @@ final class EntryEncoder {
             throw new IllegalArgumentException(
                     "cache \"" + cache.name() + "\" cannot serialize a value of this type as JSON: " + e.getMessage(),
                     e);
+        }
+    }
+
+    /** Returns the TTL that the caller gives a value; null if it gives none, and zero if it fails. */
+    private static <T> Duration ownTtl(CacheSnapshot<T> cache, String key, T value) {
+        try {
+            return cache.expiry() == null
+                    ? cache.codec().ttl(value)
+                    : cache.expiry().ttl(key, value);
+        } catch (RuntimeException e) {
+            cache.meters()
+                    .notCached(
+                            Event.UNSTORABLE,
+                            "the CacheExpiry failed with " + e.getClass().getName()
+                                    + (value == null
+                                            ? " for an absent value; handle null in it"
+                                            : "; return a Duration or null"));
+            return Duration.ZERO;
         }
     }
 

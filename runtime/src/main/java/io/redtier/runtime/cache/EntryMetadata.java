@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  *
  * @param generation of the cache when the load began, see {@link Generations}
  * @param expiresAt  ms since 1970 by the clock of the writer; 0: not needed
- * @param loadMillis duration of the load
+ * @param loadMillis duration of the load; negative for a value with its own TTL, see {@link EarlyRefresh#timing}
  * @param tags       null in a cache without tags; stored after the value, see {@link TaggedFormat}
  */
 record EntryMetadata(long generation, long expiresAt, int loadMillis, EntryTags tags) {

@@ -6,6 +6,7 @@ import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.EntryReads;
 import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
@@ -33,8 +34,7 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
         CompletableFuture<Void> tags = snapshot.tagging().refresh();
         snapshot.generations().latest();
         try {
-            parts = EntryReads.readFields(
-                    snapshot.redis(), snapshot.policy().readFrom(), store.valueKey(), HashFields.METADATA, name);
+            parts = readChecked(store, name);
             TagLogs.await(tags);
             byte[] stored = HashFields.field(parts, HashFields.METADATA);
             head = stored == null || !EntryMetadata.isAtStartOf(stored) ? null : TaggedFormat.split(stored);
@@ -58,6 +58,32 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
         } catch (IOException e) {
             throw unreadable(snapshot.name(), field, e);
         }
+    }
+
+    /** Reads the field together with the label. Reads the whole Hash if the label's field is unknown, or lacks the label. */
+    private List<byte[]> readChecked(CacheStore store, byte[] name) throws IOException {
+        ReadFrom from = snapshot.policy().readFrom();
+        if (!codec.checksLabel()) {
+            return EntryReads.readFields(snapshot.redis(), from, store.valueKey(), HashFields.METADATA, name);
+        }
+        byte[] labeled = codec.labeledField();
+        if (labeled != null) {
+            List<byte[]> some =
+                    EntryReads.readFields(snapshot.redis(), from, store.valueKey(), HashFields.METADATA, name, labeled);
+            if (some.isEmpty() || isAbsence(some) || codec.hasLabel(some)) {
+                return some;
+            }
+        }
+        List<byte[]> all = EntryReads.read(snapshot.redis(), from, store.valueKey(), true);
+        if (!all.isEmpty() && !isAbsence(all)) {
+            codec.checkLabel(all);
+        }
+        return all;
+    }
+
+    private static boolean isAbsence(List<byte[]> parts) throws IOException {
+        byte[] head = HashFields.field(parts, HashFields.METADATA);
+        return head != null && HashFields.isAbsent(TaggedFormat.split(head).value());
     }
 
     static IllegalArgumentException unreadable(String cache, String field, IOException e) {

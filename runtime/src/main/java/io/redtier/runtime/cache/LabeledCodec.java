@@ -6,6 +6,7 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -35,6 +36,11 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
     @Override
     public Collection<String> tags(LabeledEntry entry) {
         return entry == null ? List.of() : entry.tags();
+    }
+
+    @Override
+    public Duration ttl(LabeledEntry entry) {
+        return entry == null ? null : entry.ttl();
     }
 
     @Override
@@ -112,7 +118,7 @@ final class LabeledCodec implements EntryCodec<LabeledEntry> {
                 Compression.unpack(stored, bodyStart, LabeledEntry.MAX_BODY));
     }
 
-    static Decoded<LabeledEntry> fromFields(List<byte[]> parts) throws IOException {
+    private static Decoded<LabeledEntry> fromFields(List<byte[]> parts) throws IOException {
         List<byte[]> plain = new ArrayList<>(parts);
         byte[] label = {};
         int room = LabeledEntry.MAX_BODY;

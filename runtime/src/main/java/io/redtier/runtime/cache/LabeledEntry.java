@@ -1,6 +1,7 @@
 package io.redtier.runtime.cache;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -12,8 +13,9 @@ import java.util.List;
  * @param label says which key and type the entry belongs to; empty if the plain library or version 0.2.0 wrote it
  * @param body  the value
  * @param tags  to store with the entry; empty in an entry that was read from Redis
+ * @param ttl   the longest time to store the entry; null if only the policy limits it
  */
-public record LabeledEntry(Form form, byte[] label, byte[] body, Collection<String> tags) {
+public record LabeledEntry(Form form, byte[] label, byte[] body, Collection<String> tags, Duration ttl) {
     /** The most bytes of a body after decompression. */
     public static final int MAX_BODY = 64 << 20;
 
@@ -21,12 +23,17 @@ public record LabeledEntry(Form form, byte[] label, byte[] body, Collection<Stri
 
     /** An entry without tags. */
     public LabeledEntry(Form form, byte[] label, byte[] body) {
-        this(form, label, body, List.of());
+        this(form, label, body, List.of(), null);
     }
 
     /** Returns the same entry with these tags. */
     public LabeledEntry withTags(Collection<String> given) {
-        return new LabeledEntry(form, label, body, given);
+        return new LabeledEntry(form, label, body, given, ttl);
+    }
+
+    /** Returns the same entry with this TTL, which may be null. */
+    public LabeledEntry withTtl(Duration given) {
+        return new LabeledEntry(form, label, body, tags, given);
     }
 
     /** The ordinal is stored. */

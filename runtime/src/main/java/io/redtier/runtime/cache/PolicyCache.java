@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
+import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheExplanation;
 import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.CacheTagger;
@@ -237,6 +238,11 @@ public final class PolicyCache<T> implements Cache<T> {
     @Override
     public Cache<T> taggedBy(CacheTagger<? super T> tagger) {
         return new PolicyCache<>(name, codec, meters, snapshots.taggedBy(tagger), refresher, workers);
+    }
+
+    @Override
+    public Cache<T> withTtl(CacheExpiry<? super T> expiry) {
+        return new PolicyCache<>(name, codec, meters, snapshots.withTtl(expiry), refresher, workers);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.UnknownPolicyException;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
-/** Gives the current {@link CacheSnapshot} of a cache, or of a view that adds tags. Thread-safe. */
+/** Gives the current {@link CacheSnapshot} of a cache, or of a view that adds tags or a TTL. Thread-safe. */
 interface SnapshotSource<T> {
     /** Returns the cache under the current document; null if it has no such cache. */
     CacheSnapshot<T> current();
@@ -24,20 +26,27 @@ interface SnapshotSource<T> {
 
     /** Returns a view whose values also get these tags. */
     default SnapshotSource<T> taggedBy(CacheTagger<? super T> tagger) {
-        return new TaggedView<>(this, Objects.requireNonNull(tagger, "tagger"));
+        Objects.requireNonNull(tagger, "tagger");
+        return new View<>(this, snapshot -> snapshot.taggedBy(tagger));
     }
 
-    /** Adds a tagger to the snapshots of another source. */
-    record TaggedView<V>(SnapshotSource<V> source, CacheTagger<? super V> tagger) implements SnapshotSource<V> {
+    /** Returns a view whose values get this TTL. */
+    default SnapshotSource<T> withTtl(CacheExpiry<? super T> expiry) {
+        Objects.requireNonNull(expiry, "expiry");
+        return new View<>(this, snapshot -> snapshot.withTtl(expiry));
+    }
+
+    /** Adapts the snapshots of another source. */
+    record View<V>(SnapshotSource<V> source, UnaryOperator<CacheSnapshot<V>> adapter) implements SnapshotSource<V> {
         @Override
         public CacheSnapshot<V> current() {
             CacheSnapshot<V> snapshot = source.current();
-            return snapshot == null ? null : snapshot.taggedBy(tagger);
+            return snapshot == null ? null : adapter.apply(snapshot);
         }
 
         @Override
         public CacheSnapshot<V> require() {
-            return source.require().taggedBy(tagger);
+            return adapter.apply(source.require());
         }
     }
 }

@@ -21,6 +21,7 @@ final class ValueCodec<T> implements EntryCodec<T> {
     private final JavaType type;
     private final WholeJson<T> values;
     private final StructureLabel label;
+    private volatile byte[] labeledField;
 
     ValueCodec(ObjectMapper json, JavaType type) {
         this.json = json;
@@ -46,15 +47,11 @@ final class ValueCodec<T> implements EntryCodec<T> {
         return List.of(metadata.equals(EntryMetadata.NONE) ? packed : metadata.before(packed));
     }
 
-    /** The label follows the value of the last field. */
     private List<byte[]> fields(byte[] object, EntryMetadata metadata, Storage storage) throws IOException {
         List<byte[]> parts =
                 new ArrayList<>(HashFields.split(json.getFactory(), metadata, object, storage.compressAbove()));
-        int last = parts.size() - 1;
-        if (last > 1) {
-            parts.set(
-                    last,
-                    Compression.pack(label.appendTo(Compression.unpack(parts.get(last), 0)), storage.compressAbove()));
+        if (object != null) {
+            labeledField = label.appendToField(parts, storage.compressAbove());
         }
         return parts;
     }
@@ -72,10 +69,29 @@ final class ValueCodec<T> implements EntryCodec<T> {
             label.checkEndOf(plain);
             return new Decoded<>(values.read(plain), hasMetadata ? EntryMetadata.read(stored) : EntryMetadata.NONE);
         }
-        Decoded<LabeledEntry> joined = LabeledCodec.fromFields(parts);
-        label.check(joined.value().label());
-        return new Decoded<>(
-                joined.value().isAbsence() ? null : values.read(joined.value().body()), joined.metadata());
+        label.checkFields(parts);
+        Decoded<byte[]> joined = HashFields.join(parts);
+        return new Decoded<>(joined.value() == null ? null : values.read(joined.value()), joined.metadata());
+    }
+
+    /** Returns whether a read of one field must also check the label of its Hash. */
+    boolean checksLabel() {
+        return label.isChecked();
+    }
+
+    /** Returns the field that probably has the label of a Hash; null if that is unknown. */
+    byte[] labeledField() {
+        return labeledField;
+    }
+
+    /** Returns whether some fields of a Hash include its label, and fails if that label belongs to another structure. */
+    boolean hasLabel(List<byte[]> someFields) throws IOException {
+        return label.checkFields(someFields) != null;
+    }
+
+    /** Fails if a Hash has the label of another structure, and remembers which field has the label. */
+    void checkLabel(List<byte[]> allFields) throws IOException {
+        labeledField = label.checkFields(allFields);
     }
 
     /** Decodes a field of a stored Hash. */

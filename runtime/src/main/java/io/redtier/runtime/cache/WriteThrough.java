@@ -25,6 +25,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
 
     /** Returns whether the cache surely holds no older value. */
     boolean writeBy(CacheWriter<? super T> writer) {
+        long encodedAt = snapshot.clock().millis();
         // First, so that nothing has happened if the value cannot be encoded.
         EncodedEntry<T> encoded = snapshot.policy().invalidation() == Invalidation.Update
                 ? EntryEncoder.encode(
@@ -46,7 +47,13 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
                 end(block, null);
             }
         }
-        return end(block, encoded);
+        return end(block, encoded == null || snapshot.expiry() == null ? encoded : aged(encoded, encodedAt));
+    }
+
+    /** Deducts the writer's time from a TTL that may stand for a deadline; null if nothing is left. */
+    private EncodedEntry<T> aged(EncodedEntry<T> encoded, long encodedAt) {
+        long left = encoded.ttl().toMillis() - Math.max(0, snapshot.clock().millis() - encodedAt);
+        return left < 1 ? null : new EncodedEntry<>(encoded.value(), encoded.parts(), Duration.ofMillis(left));
     }
 
     private void begin(LoadBlock block) {

@@ -31,6 +31,7 @@ import io.redtier.runtime.limit.LimitSemaphore;
 import io.redtier.runtime.limit.ScriptedRateLimiter;
 import io.redtier.runtime.lock.LeaseLock;
 import io.redtier.runtime.lock.LockServices;
+import io.redtier.runtime.lock.ScheduledRuns;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyFile;
@@ -79,6 +80,8 @@ public final class HandleFactory implements AutoCloseable {
     private final Map<CacheHandle, AsyncCache<?>> asyncCaches = new ConcurrentHashMap<>();
 
     private final Map<CacheHandle, PendingWrites<?>> pendingWrites = new ConcurrentHashMap<>();
+
+    private final ScheduledRuns scheduledRuns = new ScheduledRuns(this::lock);
 
     private record CacheHandle(String name, JavaType type) {}
 
@@ -224,6 +227,10 @@ public final class HandleFactory implements AutoCloseable {
 
     public LeaseLock lock(String name) {
         return new LeaseLock(name, policies, time, backgroundTasks.locks, backgroundTasks.notifier, meters);
+    }
+
+    public ScheduledRuns scheduledRuns() {
+        return scheduledRuns;
     }
 
     public <T> Queue<T> queue(String name, JavaType type) {

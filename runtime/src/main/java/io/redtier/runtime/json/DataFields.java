@@ -4,9 +4,12 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.redtier.runtime.reflect.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /** Decides which fields of a payload must arrive. Pure functions. */
 final class DataFields {
@@ -17,6 +20,32 @@ final class DataFields {
         return !Modifier.isTransient(field.getModifiers())
                 && !field.getName().contains("$")
                 && field.trySetAccessible();
+    }
+
+    /**
+     * Returns the properties that a subclass of a JDK collection or map has added, of which Jackson writes none. Other
+     * implementations of these interfaces keep their elements in their fields, so they have no such properties.
+     */
+    static List<Field> ofContainer(ObjectMapper json, Object value) {
+        Class<?> type = value.getClass();
+        if (!(value instanceof Collection<?> || value instanceof Map<?, ?>) || InstanceFields.isJdk(type)) {
+            return List.of();
+        }
+        Class<?> base = type;
+        while (!InstanceFields.isJdk(base)) {
+            base = base.getSuperclass();
+        }
+        if (base == Object.class || Modifier.isAbstract(base.getModifiers())) {
+            return List.of();
+        }
+        List<String> properties =
+                json.getSerializationConfig().introspect(json.constructType(type)).findProperties().stream()
+                        .filter(BeanPropertyDefinition::couldSerialize)
+                        .map(BeanPropertyDefinition::getInternalName)
+                        .toList();
+        return InstanceFields.of(type).stream()
+                .filter(field -> holdsData(field) && properties.contains(field.getName()))
+                .toList();
     }
 
     /** Returns whether the application has declared that a field is not part of the value. */

@@ -41,6 +41,9 @@ final class DataLoss {
                     + " setter or constructor parameter, or mark it transient or @JsonIgnore";
     private static final String DECLARE_SUBCLASS =
             "; declare the subclass, or add @JsonTypeInfo and @JsonSubTypes to the declared type";
+    private static final String IN_CONTAINER =
+            " is not written, because its class is a collection or map; use a record that"
+                    + " holds both the collection and this field, or mark the field transient";
     private static final ObjectReader EXACT =
             new ObjectMapper().readerFor(Object.class).with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
@@ -77,6 +80,14 @@ final class DataLoss {
         if (original == null || copy == null) {
             return isEmpty(original) && isEmpty(copy) ? null : CHANGES;
         }
+        for (Field field : DataFields.ofContainer(json, original)) {
+            Object value = InstanceFields.read(field, original);
+            if (!isDefault(value)
+                    && !(field.getDeclaringClass().isInstance(copy)
+                            && Objects.deepEquals(value, InstanceFields.read(field, copy)))) {
+                return "." + field.getName() + IN_CONTAINER;
+            }
+        }
         if (original instanceof Map<?, ?> map) {
             return copy instanceof Map<?, ?> other ? maps(map, other) : CHANGES;
         }
@@ -87,7 +98,25 @@ final class DataLoss {
             return CHANGES;
         }
         String loss = sequences(elements(original), elements(copy));
-        return loss != null && original instanceof Set<?> set && set.equals(copy) ? null : loss;
+        return loss != null && original instanceof Set<?> set && (set.equals(copy) || inAnyOrder(set, elements(copy)))
+                ? null
+                : loss;
+    }
+
+    /** A HashSet of elements without a hashCode method has another order in each copy. */
+    private boolean inAnyOrder(Set<?> original, Collection<?> copy) throws IOException {
+        List<Object> unmatched = new ArrayList<>(copy);
+        for (Object element : original) {
+            int index = 0;
+            while (index < unmatched.size() && compare(element, unmatched.get(index)) != null) {
+                index++;
+            }
+            if (index == unmatched.size()) {
+                return false;
+            }
+            unmatched.remove(index);
+        }
+        return unmatched.isEmpty();
     }
 
     private String single(Object original, Object copy) throws IOException {

@@ -1,6 +1,7 @@
 package io.redtier.runtime.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -155,7 +156,7 @@ public final class PayloadJson<T> {
 
     private T decode(byte[] stored) throws IOException {
         try {
-            return reader.readValue(stored);
+            return readWith(reader, stored);
         } catch (UnrecognizedPropertyException e) {
             // A computed property, such as that of isEmpty(), may be skipped if the value computes it again.
             T value = readLeniently(stored);
@@ -168,7 +169,16 @@ public final class PayloadJson<T> {
     }
 
     private T readLeniently(byte[] stored) throws IOException {
-        return reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).readValue(stored);
+        return readWith(reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), stored);
+    }
+
+    private T readWith(ObjectReader configured, byte[] stored) throws IOException {
+        if (allowsLoss || !JsonFactory.FORMAT_NAME_JSON.equals(json.getFactory().getFormatName())) {
+            return configured.readValue(stored);
+        }
+        try (JsonParser parser = new WholeNumbers(configured.createParser(stored))) {
+            return configured.readValue(parser);
+        }
     }
 
     private JsonNode tree(ObjectWriter format, T value) throws IOException {

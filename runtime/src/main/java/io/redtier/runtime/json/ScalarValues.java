@@ -23,6 +23,9 @@ final class ScalarValues {
         if (original instanceof Number || original instanceof String || original instanceof Boolean) {
             return false;
         }
+        if (original instanceof Throwable && copy instanceof Throwable) {
+            return original.getClass() == copy.getClass();
+        }
         Class<?> type = original instanceof Enum<?> constant ? constant.getDeclaringClass() : original.getClass();
         if (!original.getClass().isArray() && !overridesEquals(type)) {
             // Nothing shows what such a value holds.

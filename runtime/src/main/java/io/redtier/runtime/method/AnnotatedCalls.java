@@ -47,6 +47,11 @@ public final class AnnotatedCalls {
         this.redtier = redtier;
     }
 
+    /** Returns what carries out {@link Locked} for the calls of a scheduler. */
+    public ScheduledCalls scheduled() {
+        return new ScheduledCalls(redtier);
+    }
+
     /**
      * To be called for each annotated method at the start of the application.
      *
@@ -86,7 +91,7 @@ public final class AnnotatedCalls {
         }
     }
 
-    private static String text(Object key) {
+    static String text(Object key) {
         return key == null ? ALL : KeyText.of(key);
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class TagTemplates {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{#(\\w+(?:\\.\\w+)*)}");
     private static final Pattern POSITIONAL = Pattern.compile("p[0-9]{1,3}");
-    private static final int RESULT = -1;
+    static final int RESULT = -1;
     /** Bounds the combinations of several collections in one tag. */
     private static final int MAX_TAGS = 1_000_000;
 
@@ -77,7 +77,8 @@ public final class TagTemplates {
         return new Template(texts[0], placeholders);
     }
 
-    private static int parameter(String name, Method method) {
+    /** Returns the index of the named parameter, or {@link #RESULT}. */
+    static int parameter(String name, Method method) {
         List<String> names =
                 Arrays.stream(method.getParameters()).map(Parameter::getName).toList();
         if (name.equals("result")) {

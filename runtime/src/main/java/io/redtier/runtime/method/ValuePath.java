@@ -118,7 +118,7 @@ record ValuePath(List<String> names) {
                 || type.getPackageName().equals("java.time");
         if (!scalar) {
             throw new IllegalArgumentException(
-                    "a " + type.getName() + " cannot be part of a tag; name an identifying property, such as .id");
+                    "a " + type.getName() + " cannot be part of a tag or TTL; name a property of it, such as .id");
         }
     }
 

@@ -7,6 +7,7 @@ import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -16,8 +17,14 @@ import org.slf4j.LoggerFactory;
  * Converts keys and values for one cache and type. What cannot be converted is counted and reported, never thrown.
  *
  * @param tags derives the tags of a value; null if values have none
+ * @param ttl  derives the TTL of a value; null if only the policy limits it
  */
-record Entries(String name, LabeledCache redis, ObjectCodec codec, Function<Object, Collection<String>> tags) {
+record Entries(
+        String name,
+        LabeledCache redis,
+        ObjectCodec codec,
+        Function<Object, Collection<String>> tags,
+        Function<Object, Duration> ttl) {
     private static final Logger LOG = LoggerFactory.getLogger(Entries.class);
 
     /** Returns null if the call bypasses Redis: the cache is not active, or the key has no stable identity. */
@@ -37,10 +44,21 @@ record Entries(String name, LabeledCache redis, ObjectCodec codec, Function<Obje
     LabeledEntry encode(CacheKey key, Object value) {
         LabeledEntry entry = encodeValue(key, value);
         try {
-            return entry == null || tags == null ? entry : entry.withTags(tags.apply(value));
+            LabeledEntry tagged = entry == null || tags == null ? entry : entry.withTags(tags.apply(value));
+            return tagged == null || ttl == null ? tagged : tagged.withTtl(ttl.apply(value));
         } catch (IllegalArgumentException e) {
             redis.reportUnstorable(e.getMessage());
             return null;
+        }
+    }
+
+    /** Returns how long the local fallback may keep a value; null if the value sets no limit. */
+    Duration localTtl(Object value) {
+        try {
+            return ttl == null ? null : ttl.apply(value);
+        } catch (IllegalArgumentException e) {
+            redis.reportUnstorable(e.getMessage());
+            return Duration.ZERO;
         }
     }
 

@@ -8,12 +8,13 @@ import io.redtier.runtime.cache.LabeledEntry;
 import io.redtier.runtime.cache.SharedLoad;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -45,7 +46,23 @@ public final class ObjectCache {
      */
     public ObjectCache taggedBy(Function<Object, Collection<String>> tags) {
         return new ObjectCache(
-                new Entries(entries.name(), redis, entries.codec(), tags), changes, fallback, blockingCalls);
+                new Entries(entries.name(), redis, entries.codec(), tags, entries.ttl()),
+                changes,
+                fallback,
+                blockingCalls);
+    }
+
+    /**
+     * Returns a view of this cache whose values get their own TTL.
+     *
+     * @param ttl as {@link io.redtier.runtime.CacheExpiry}; an IllegalArgumentException says why a value is not cached
+     */
+    public ObjectCache withTtl(Function<Object, Duration> ttl) {
+        return new ObjectCache(
+                new Entries(entries.name(), redis, entries.codec(), entries.tags(), ttl),
+                changes,
+                fallback,
+                blockingCalls);
     }
 
     /** Returns the cached value; null for a miss. */
@@ -128,9 +145,11 @@ public final class ObjectCache {
             redis.countBypass();
             return Read.of(null);
         }
-        Consumer<Object> store = fallback.beginLoad(key);
+        BiConsumer<Object, Duration> store = fallback.beginLoad(key);
         return new Read(
-                fallback.find(key, entries.codec().declared()), value -> () -> store.accept(value), Read.NOTHING);
+                fallback.find(key, entries.codec().declared()),
+                value -> () -> store.accept(value, entries.localTtl(value)),
+                Read.NOTHING);
     }
 
     private boolean isLocal() {
@@ -203,7 +222,7 @@ public final class ObjectCache {
                 return;
             }
             if (isLocal()) {
-                fallback.put(key, value);
+                fallback.put(key, value, entries.localTtl(value));
             } else if (entry == null) {
                 evict(key);
             } else {

@@ -91,6 +91,7 @@ public final class ObjectCaches {
                         handle.name(),
                         cache.redis(),
                         new ObjectCodec(handle.name(), handle.type(), jsonTypes, graphs, signer),
+                        null,
                         null),
                 new PendingChanges(
                         type -> parts.changes().apply(handle.name(), type), handle.type(), cache.typeOfChanges()),

@@ -26,6 +26,10 @@ record QueueKeys(String base) {
         return base + ":forgotten";
     }
 
+    String unreadable() {
+        return base + ":unreadable";
+    }
+
     String meta() {
         return base + ":meta";
     }

@@ -34,7 +34,13 @@ final class UnreadableJobs {
         Object reply = store.redis()
                 .eval(
                         RETURN,
-                        List.of(keys.ready(), keys.leases(), keys.meta(), keys.delayed(), keys.job(job.id())),
+                        List.of(
+                                keys.ready(),
+                                keys.leases(),
+                                keys.meta(),
+                                keys.delayed(),
+                                keys.job(job.id()),
+                                keys.unreadable()),
                         List.of(
                                 bytes(job.reserved().entry()),
                                 bytes(job.reserved().token()),

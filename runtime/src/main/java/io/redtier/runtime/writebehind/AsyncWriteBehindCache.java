@@ -2,6 +2,7 @@ package io.redtier.runtime.writebehind;
 
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
@@ -75,6 +76,11 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
     @Override
     public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
         return changes.async(values.taggedBy(tagger), operations);
+    }
+
+    @Override
+    public AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
+        return changes.async(values.withTtl(expiry), operations);
     }
 
     @Override

@@ -137,7 +137,7 @@ record BatchRound<T>(
                             1)) {
                 turn.passed.remove(ended.key());
             } else {
-                turn.passed.unreadable(ended);
+                turn.passed.unreadable(ended, site.isEarlier());
                 count("unreadable", 1);
             }
         }

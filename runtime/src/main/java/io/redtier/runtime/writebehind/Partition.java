@@ -138,7 +138,7 @@ record Partition(RedisConnection redis, String base) {
     Taken take(String flusher, Duration lease, int most, Duration age, String after, int passed, long token) {
         List<?> reply = (List<?>) redis.eval(
                 TAKE,
-                List.of(owner(), base + ":fence", changes(), pending()),
+                List.of(owner(), base + ":fence", changes(), pending(), unreadable()),
                 List.of(
                         bytes(flusher),
                         bytes(lease.toMillis()),
@@ -284,6 +284,10 @@ record Partition(RedisConnection redis, String base) {
 
     private String pending() {
         return base + ":pending";
+    }
+
+    String unreadable() {
+        return base + ":unreadable";
     }
 
     private String newestDead() {

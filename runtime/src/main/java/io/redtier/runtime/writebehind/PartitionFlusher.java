@@ -33,6 +33,8 @@ final class PartitionFlusher<T> implements Runnable {
     private static final Duration OFFER_DURATION = Duration.ofSeconds(2);
     /** Leaves time between two offers to write the changes that this instance can read. */
     private static final Duration OFFER_INTERVAL = Duration.ofSeconds(8);
+    /** Reading starts over after an offer, so a long partition gets this time to be read to its end. */
+    private static final Duration MAX_OFFER_INTERVAL = Duration.ofMinutes(1);
 
     private final int number;
     private final PendingWrites<T> pendingWrites;
@@ -45,7 +47,7 @@ final class PartitionFlusher<T> implements Runnable {
 
     private boolean troubled;
     private long adoptedAt = System.nanoTime();
-    private long offeredAt = System.nanoTime() - OFFER_INTERVAL.toNanos();
+    private long offeredAt = System.nanoTime() - MAX_OFFER_INTERVAL.toNanos();
 
     /**
      * @param number   of the partition
@@ -120,7 +122,8 @@ final class PartitionFlusher<T> implements Runnable {
 
     /** Releases the partition if it has changes that only another instance can read; returns whether it did. */
     private boolean offerPartition() {
-        if (System.nanoTime() - offeredAt < OFFER_INTERVAL.toNanos()
+        boolean readToEnd = passed.values().stream().allMatch(SkippedChanges::reachedEnd);
+        if (System.nanoTime() - offeredAt < (readToEnd ? OFFER_INTERVAL : MAX_OFFER_INTERVAL).toNanos()
                 || passed.values().stream().noneMatch(SkippedChanges::metUnreadable)) {
             return false;
         }
@@ -142,7 +145,7 @@ final class PartitionFlusher<T> implements Runnable {
                 site.settings().batchSize(),
                 interval,
                 failures.position(before),
-                failures.size(),
+                failures.skipped(),
                 failures.token());
         if (taken.token() != failures.token() || taken.token() == 0 && before - adoptedAt >= ADOPT_INTERVAL.toNanos()) {
             // Also while an older library has the partition, which can't tell later which of its dead letters are

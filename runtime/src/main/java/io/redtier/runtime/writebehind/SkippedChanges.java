@@ -39,6 +39,9 @@ final class SkippedChanges {
     private boolean atEnd;
     private int outages;
     private boolean metUnreadable;
+    private boolean reachedEnd;
+    /** Unreadable changes before the position. They are only counted, so that any number of them can be skipped. */
+    private int unreadable;
 
     /**
      * The change after which to continue.
@@ -47,8 +50,9 @@ final class SkippedChanges {
      */
     String position(long now) {
         boolean due = now - retryAt >= 0 && (atEnd || reads >= LONGEST_WAY);
-        if (failures.isEmpty() || failures.size() >= MOST || due) {
+        if (failures.isEmpty() ? unreadable == 0 : failures.size() >= MOST || due) {
             position = FIRST;
+            unreadable = 0;
             reads = 0;
         }
         return position;
@@ -56,6 +60,11 @@ final class SkippedChanges {
 
     int size() {
         return failures.size();
+    }
+
+    /** Returns about how many changes are before the position. */
+    int skipped() {
+        return failures.size() + unreadable;
     }
 
     /** Fencing token of the last read; 0: another flusher had the partition. */
@@ -69,11 +78,14 @@ final class SkippedChanges {
         if (anew) {
             failures.clear();
             metUnreadable = false;
+            reachedEnd = false;
+            unreadable = 0;
             outages = 0;
             reads = 0;
         }
         token = taken.token();
         atEnd = taken.entries().isEmpty() && !taken.more();
+        reachedEnd |= !taken.more();
         reads++;
         return anew;
     }
@@ -120,10 +132,23 @@ final class SkippedChanges {
                 before == null ? new Failure(ids, 0, false) : new Failure(ids, before.written(), before.alone()));
     }
 
-    /** Records that this instance cannot read a change. */
-    void unreadable(Partition.Ended change) {
-        leave(change);
+    /**
+     * Records that this instance cannot read a change.
+     *
+     * @param remembered whether the change is in a previous location, where a newer change elsewhere must find it
+     */
+    void unreadable(Partition.Ended change, boolean remembered) {
+        if (remembered || change.ids().size() > 1) {
+            leave(change);
+        } else {
+            unreadable++;
+        }
         metUnreadable = true;
+    }
+
+    /** Returns whether a read has reached the last change since the partition was acquired. */
+    boolean reachedEnd() {
+        return reachedEnd;
     }
 
     /** Returns whether an unreadable change was skipped since the partition was acquired. */

@@ -38,7 +38,7 @@ final class UnreadableChanges {
                 arguments.add(bytes(KeySchema.text(change.ended().key())));
                 arguments.add(bytes(change.id()));
             }
-            List<String> keys = List.of(partition.base() + ":changes", partition.base() + ":unreadable");
+            List<String> keys = List.of(partition.base() + ":changes", partition.unreadable());
             ((List<?>) partition.redis().eval(RECORD, keys, arguments, Repeat.SAFE))
                     .forEach(reply -> expired.add(ScriptValues.isOne(reply)));
         }

@@ -3,6 +3,7 @@ package io.redtier.runtime.writebehind;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
+import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheExplanation;
 import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.CacheTagger;
@@ -205,6 +206,11 @@ public final class WriteBehindCache<T> implements Cache<T> {
     @Override
     public Cache<T> taggedBy(CacheTagger<? super T> tagger) {
         return new WriteBehindCache<>(values.taggedBy(tagger), pendingWrites);
+    }
+
+    @Override
+    public Cache<T> withTtl(CacheExpiry<? super T> expiry) {
+        return new WriteBehindCache<>(values.withTtl(expiry), pendingWrites);
     }
 
     @Override

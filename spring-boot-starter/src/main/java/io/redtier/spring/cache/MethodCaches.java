@@ -50,7 +50,8 @@ final class MethodCaches {
                                             type(context),
                                             operation instanceof CacheableOperation,
                                             deferred,
-                                            tags.stored(context))
+                                            tags.stored(context),
+                                            tags.ttl(context))
                             : cache);
         }
         return typed;

@@ -4,6 +4,7 @@ import io.redtier.runtime.CacheLoadException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -39,10 +40,17 @@ class PolicyCache implements Cache {
      * @param isRead         whether what is put is the result of a miss, not a change
      * @param deferredWrites whether writes wait for the commit even if those of this cache do not
      * @param tags           derives the tags of the result; null if the method declares none
+     * @param ttl            derives the TTL of the result; null if the method declares none
      */
-    PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites, Function<Object, Collection<String>> tags) {
+    PolicyCache forCall(
+            Type type,
+            boolean isRead,
+            boolean deferredWrites,
+            Function<Object, Collection<String>> tags,
+            Function<Object, Duration> ttl) {
         ObjectCache untagged = manager.objects(name, type);
-        ObjectCache typed = tags == null ? untagged : untagged.taggedBy(tags);
+        ObjectCache tagged = tags == null ? untagged : untagged.taggedBy(tags);
+        ObjectCache typed = ttl == null ? tagged : tagged.withTtl(ttl);
         boolean deferred = transactionAware || deferredWrites;
         return isRead
                 ? new CachedCall(name, manager, typed, deferred)

@@ -1,9 +1,13 @@
 package io.redtier.spring.cache;
 
 import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
+import io.redtier.runtime.method.TtlExpression;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -17,10 +21,10 @@ import org.springframework.core.MethodClassKey;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
-/** Reads {@link CacheTags} and {@link InvalidateTags}, and matches the methods that invalidate. Thread-safe. */
+/** Reads {@link CacheTags}, {@link CacheTtl} and {@link InvalidateTags}, and matches the methods that invalidate. Thread-safe. */
 final class TaggedMethods extends StaticMethodMatcherPointcut {
     /** Each part is null if the method lacks its annotation. */
-    private record Tags(TagTemplates stored, TagTemplates invalidated) {}
+    private record Tags(TagTemplates stored, TagTemplates invalidated, TtlExpression ttl) {}
 
     private final Map<MethodClassKey, Tags> methods = new ConcurrentHashMap<>();
 
@@ -55,6 +59,12 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         return result -> templates.evaluate(arguments(call), result);
     }
 
+    /** Returns what derives the TTL of a call's result, or null. */
+    Function<Object, Duration> ttl(CacheOperationInvocationContext<?> call) {
+        TtlExpression ttl = tags(call.getMethod(), call.getTarget().getClass()).ttl();
+        return ttl == null ? null : result -> ttl.evaluate(arguments(call), result, Instant.now());
+    }
+
     /** Spring has flattened variable arguments. */
     private static Object[] arguments(CacheOperationInvocationContext<?> call) {
         Object[] flat = call.getArgs();
@@ -75,13 +85,15 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         Method method = AopUtils.getMostSpecificMethod(called, ClassUtils.getUserClass(target));
         CacheTags stored = AnnotatedElementUtils.findMergedAnnotation(method, CacheTags.class);
         InvalidateTags invalidated = AnnotatedElementUtils.findMergedAnnotation(method, InvalidateTags.class);
-        if (stored != null && usesJCache(method)) {
-            throw new IllegalArgumentException("@CacheTags on " + method
+        CacheTtl ttl = AnnotatedElementUtils.findMergedAnnotation(method, CacheTtl.class);
+        if ((stored != null || ttl != null) && usesJCache(method)) {
+            throw new IllegalArgumentException((stored != null ? "@CacheTags" : "@CacheTtl") + " on " + method
                     + " has no effect with JCache annotations; use Spring's @Cacheable or @CachePut");
         }
         return new Tags(
                 stored == null ? null : TagTemplates.parse(stored.value(), method),
-                invalidated == null ? null : TagTemplates.parse(invalidated.value(), method));
+                invalidated == null ? null : TagTemplates.parse(invalidated.value(), method),
+                ttl == null ? null : TtlExpression.parse(ttl.value(), method));
     }
 
     /** Spring's interceptor for these annotations does not tell a cache which method calls it. */

@@ -10,6 +10,11 @@ public interface Execution {
         return CompletableFuture.completedFuture(null);
     }
 
+    /** Returns whether the execution completes without the work. Is called after {@link #begin} has completed. */
+    default boolean skipsWork() {
+        return false;
+    }
+
     /** Receives each result of the work. */
     default void emitted(Object value) {}
 

@@ -24,7 +24,8 @@ final class FlowCalls {
     }
 
     private static Flow<Object> within(Execution execution, Work work) {
-        Flow<Object> results = FlowKt.flow((collector, next) -> flow(work).collect(collector, next));
+        Flow<Object> results = FlowKt.flow((collector, next) ->
+                execution.skipsWork() ? Unit.INSTANCE : flow(work).collect(collector, next));
         Flow<Object> observed = FlowKt.onEach(results, (value, next) -> {
             execution.emitted(value);
             return Unit.INSTANCE;

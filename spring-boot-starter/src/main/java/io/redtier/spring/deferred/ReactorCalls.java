@@ -28,7 +28,7 @@ final class ReactorCalls {
         return Flux.usingWhen(
                 Mono.fromSupplier(executions),
                 execution -> Mono.fromCompletionStage(execution::begin)
-                        .thenMany(Flux.defer(() -> publisher(work)))
+                        .thenMany(Flux.defer(() -> execution.skipsWork() ? Flux.empty() : publisher(work)))
                         .doOnNext(execution::emitted),
                 execution -> Mono.fromCompletionStage(execution::end),
                 (execution, failure) -> Mono.fromCompletionStage(execution.endAfter(failure)),

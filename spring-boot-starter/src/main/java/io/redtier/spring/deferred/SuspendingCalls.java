@@ -65,6 +65,11 @@ final class SuspendingCalls {
         }
 
         @Override
+        public boolean skipsWork() {
+            return execution.skipsWork();
+        }
+
+        @Override
         public void emitted(Object value) {
             execution.emitted(value);
         }

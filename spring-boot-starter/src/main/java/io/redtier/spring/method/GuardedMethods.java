@@ -7,17 +7,27 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the methods that are {@link RateLimited} or {@link Locked}, and reads their keys at the start. Thread-safe. */
 final class GuardedMethods extends StaticMethodMatcherPointcut {
 
     /** @param limitKey null without one; so is each other part */
-    record Guard(RateLimited limit, KeyExpression limitKey, Locked lock, KeyExpression lockKey) {}
+    record Guard(
+            RateLimited limit,
+            KeyExpression limitKey,
+            Locked lock,
+            KeyExpression lockKey,
+            Supplier<MethodSchedule> schedule) {}
 
     private final BeanFactory beans;
     private final Map<Object, Optional<Guard>> guards = new ConcurrentHashMap<>();
@@ -58,7 +68,18 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
                 limit,
                 limit == null ? null : KeyExpression.of(limit.key(), method, beans),
                 lock,
-                lock == null ? null : KeyExpression.of(lock.key(), method, beans)));
+                lock == null ? null : KeyExpression.of(lock.key(), method, beans),
+                lock == null ? () -> null : schedule(method, target)));
+    }
+
+    /** Reads the schedule at the first call, so that Spring reports an invalid one. */
+    private Supplier<MethodSchedule> schedule(Method method, Class<?> target) {
+        UnaryOperator<String> resolver = beans instanceof ConfigurableBeanFactory configurable
+                ? new EmbeddedValueResolver(configurable)::resolveStringValue
+                : UnaryOperator.identity();
+        Supplier<Optional<MethodSchedule>> once =
+                SingletonSupplier.of(() -> Optional.ofNullable(MethodSchedule.of(method, target, resolver)));
+        return () -> once.get().orElse(null);
     }
 
     private static <A extends java.lang.annotation.Annotation> A find(Method method, Class<?> target, Class<A> type) {

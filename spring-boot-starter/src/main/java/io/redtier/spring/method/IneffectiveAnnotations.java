@@ -1,6 +1,7 @@
 package io.redtier.spring.method;
 
 import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
@@ -37,7 +38,7 @@ import org.springframework.util.ReflectionUtils;
 final class IneffectiveAnnotations implements BeanPostProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(IneffectiveAnnotations.class);
     private static final List<Class<? extends Annotation>> ANNOTATIONS =
-            List.of(Locked.class, RateLimited.class, InvalidateTags.class, CacheTags.class);
+            List.of(Locked.class, RateLimited.class, InvalidateTags.class, CacheTags.class, CacheTtl.class);
 
     private final BeanFactory beans;
     private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
@@ -90,7 +91,7 @@ final class IneffectiveAnnotations implements BeanPostProcessor {
     }
 
     private static Optional<String> unsuitable(Class<? extends Annotation> annotation, Method method, Class<?> type) {
-        if (annotation == CacheTags.class) {
+        if (annotation == CacheTags.class || annotation == CacheTtl.class) {
             return storesResult(method, type)
                     ? Optional.empty()
                     : Optional.of("the method caches no result; add @Cacheable or @CachePut");

@@ -1,10 +1,12 @@
 package io.redtier.spring.method;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.lock.Tick;
 import io.redtier.runtime.method.AnnotatedCalls;
 import io.redtier.spring.deferred.DeferredCalls;
 import io.redtier.spring.method.GuardedMethods.Guard;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Instant;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -29,8 +31,17 @@ final class MethodGuard implements MethodInterceptor {
         if (guard == null) {
             return call.proceed();
         }
+        MethodSchedule schedule = guard.schedule().get();
+        boolean scheduled = schedule != null && schedule.isCaller();
         if (DeferredCalls.supports(call.getMethod())) {
-            return DeferredCalls.aroundCall(call, () -> new GuardedExecution(calls.get(), guard, call));
+            return DeferredCalls.aroundCall(
+                    call,
+                    () -> scheduled
+                            ? new ScheduledExecution(calls.get(), guard, call, schedule.tickAt(Instant.now()))
+                            : new GuardedExecution(calls.get(), guard, call));
+        }
+        if (scheduled) {
+            return runOnce(guard, call, schedule.tickAt(Instant.now()));
         }
         if (guard.limit() != null) {
             calls.get().count(guard.limit(), key(guard.limitKey(), call));
@@ -43,6 +54,17 @@ final class MethodGuard implements MethodInterceptor {
                                 key(guard.lockKey(), call),
                                 call.getMethod().getReturnType(),
                                 () -> proceed(call));
+    }
+
+    /** A skipped tick does not count toward the rate limit. */
+    private Object runOnce(Guard guard, MethodInvocation call, Tick tick) throws Exception {
+        Class<?> returned = call.getMethod().getReturnType();
+        return calls.get().scheduled().runOnce(guard.lock(), key(guard.lockKey(), call), tick, returned, () -> {
+            if (guard.limit() != null) {
+                calls.get().count(guard.limit(), key(guard.limitKey(), call));
+            }
+            return proceed(call);
+        });
     }
 
     static Object key(KeyExpression expression, MethodInvocation call) {

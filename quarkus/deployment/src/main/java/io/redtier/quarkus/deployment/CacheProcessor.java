@@ -17,8 +17,10 @@ import io.redtier.quarkus.cache.CachedMethodInterceptor;
 import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
 import io.redtier.quarkus.cache.InvalidatingMethod;
 import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
+import io.redtier.runtime.method.TtlExpression;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.lang.reflect.Method;
@@ -81,21 +83,32 @@ class CacheProcessor {
     }
 
     @BuildStep
-    void validateTags(
+    void validateAnnotations(
             CombinedIndexBuildItem application,
             ValidationPhaseBuildItem phase,
             BuildProducer<ValidationErrorBuildItem> errors) {
-        Stream.concat(
-                        ApplicationMethods.ofClassesWith(CacheTags.class, application.getIndex()),
-                        ApplicationMethods.ofClassesWith(InvalidateTags.class, application.getIndex()))
+        Stream.of(CacheTags.class, InvalidateTags.class, CacheTtl.class)
+                .flatMap(annotation -> ApplicationMethods.ofClassesWith(annotation, application.getIndex()))
                 .distinct()
                 .forEach(method -> {
                     try {
                         checkTags(method);
+                        checkTtl(method);
                     } catch (IllegalArgumentException e) {
                         errors.produce(new ValidationErrorBuildItem(e));
                     }
                 });
+    }
+
+    private static void checkTtl(Method method) {
+        CacheTtl ttl = method.getAnnotation(CacheTtl.class);
+        if (ttl != null) {
+            TtlExpression.parse(ttl.value(), method);
+            if (!method.isAnnotationPresent(CacheResult.class)) {
+                throw new IllegalArgumentException(
+                        "@CacheTtl on " + method + " has no effect; add @CacheResult, or remove @CacheTtl");
+            }
+        }
     }
 
     private static void checkTags(Method method) {

@@ -8,15 +8,18 @@ import io.quarkus.cache.runtime.AbstractCache;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
 import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.key.KeyParts;
 import io.redtier.runtime.method.TagTemplates;
+import io.redtier.runtime.method.TtlExpression;
 import io.redtier.runtime.objects.ObjectCache;
 import io.smallrye.mutiny.Uni;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,10 +36,11 @@ final class PolicyCache extends AbstractCache {
     private final Map<Method, MethodCache> byMethod = new ConcurrentHashMap<>();
     private volatile ObjectCache untyped;
 
-    /** @param tags null if the method declares none */
-    private record MethodCache(ObjectCache objects, TagTemplates tags) {
+    /** The tags and the TTL are null if the method declares none. */
+    private record MethodCache(ObjectCache objects, TagTemplates tags, TtlExpression ttl) {
         ObjectCache forCall(Object[] arguments) {
-            return tags == null ? objects : objects.taggedBy(result -> tags.evaluate(arguments, result));
+            ObjectCache tagged = tags == null ? objects : objects.taggedBy(result -> tags.evaluate(arguments, result));
+            return ttl == null ? tagged : tagged.withTtl(result -> ttl.evaluate(arguments, result, Instant.now()));
         }
     }
 
@@ -71,9 +75,11 @@ final class PolicyCache extends AbstractCache {
 
     private MethodCache ofMethod(Method method) {
         CacheTags tags = method.getAnnotation(CacheTags.class);
+        CacheTtl ttl = method.getAnnotation(CacheTtl.class);
         return new MethodCache(
                 objects(CachedMethodInterceptor.valueType(method)),
-                tags == null ? null : TagTemplates.parse(tags.value(), method));
+                tags == null ? null : TagTemplates.parse(tags.value(), method),
+                ttl == null ? null : TtlExpression.parse(ttl.value(), method));
     }
 
     private ObjectCache untyped() {

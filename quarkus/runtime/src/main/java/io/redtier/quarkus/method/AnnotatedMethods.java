@@ -3,11 +3,13 @@ package io.redtier.quarkus.method;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.lock.Tick;
 import io.redtier.runtime.method.AnnotatedCalls;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,6 +29,7 @@ public class AnnotatedMethods {
 
     private final AnnotatedCalls calls;
     private final Map<Site, CallKey> keys = new ConcurrentHashMap<>();
+    private final Map<Method, Boolean> scheduled = new ConcurrentHashMap<>();
 
     @Inject
     AnnotatedMethods(Redtier redtier) {
@@ -37,8 +40,27 @@ public class AnnotatedMethods {
         calls.count(limit, key(limit.key(), call));
     }
 
-    Object whileLocked(Locked lock, InvocationContext call) throws Exception {
-        return calls.whileLocked(lock, key(lock.key(), call), call.getMethod().getReturnType(), call::proceed);
+    /** Returns the tick of a call by the scheduler, or null. Must run in the thread of the caller. */
+    Tick tick(Method method) {
+        return scheduled.computeIfAbsent(method, AnnotatedMethods::isScheduled)
+                ? SchedulerTicks.current(method).orElse(null)
+                : null;
+    }
+
+    /** By name, because an application need not have the scheduler. */
+    private static boolean isScheduled(Method method) {
+        return Arrays.stream(method.getAnnotations())
+                .anyMatch(annotation ->
+                        annotation.annotationType().getName().startsWith("io.quarkus.scheduler.Scheduled"));
+    }
+
+    /** @param tick null unless the scheduler is the caller */
+    Object whileLocked(Locked lock, Tick tick, InvocationContext call) throws Exception {
+        Object key = key(lock.key(), call);
+        Class<?> returned = call.getMethod().getReturnType();
+        return tick == null
+                ? calls.whileLocked(lock, key, returned, call::proceed)
+                : calls.scheduled().runOnce(lock, key, tick, returned, call::proceed);
     }
 
     private Object key(String text, InvocationContext call) {

@@ -3,6 +3,7 @@ package io.redtier.quarkus.method;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
 import io.redtier.runtime.Locked;
+import io.redtier.runtime.lock.Tick;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
@@ -26,13 +27,14 @@ public class LockedInterceptor {
     @AroundInvoke
     Object lock(InvocationContext call) throws Exception {
         Locked lock = call.getInterceptorBinding(Locked.class);
+        Tick tick = methods.tick(call.getMethod());
         if (CompletionStage.class.isAssignableFrom(call.getMethod().getReturnType())
                 && !BlockingOperationControl.isBlockingAllowed()) {
-            CompletionStage<?> result = Workers.call(() -> methods.whileLocked(lock, call))
+            CompletionStage<?> result = Workers.call(() -> methods.whileLocked(lock, tick, call))
                     .chain(stage -> Uni.createFrom().completionStage((CompletionStage<?>) stage))
                     .subscribeAsCompletionStage();
             return result;
         }
-        return methods.whileLocked(lock, call);
+        return methods.whileLocked(lock, tick, call);
     }
 }

@@ -1,0 +1,11 @@
+-- Claims a tick of a scheduled method, unless another owner has claimed it.
+-- KEYS 1 the claim
+-- ARGV 1 owner (random), 2 how long the claim lasts in ms, 3 "1" replaces the claim of another owner
+-- Reply 1 claimed | 0 another owner has the tick
+-- Safe to repeat: an owner that asks again renews its claim.
+local owner = redis.call('GET', KEYS[1])
+if owner and owner ~= ARGV[1] and ARGV[3] ~= '1' then
+  return 0
+end
+redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+return 1
