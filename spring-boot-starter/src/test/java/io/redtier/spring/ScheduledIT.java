@@ -73,7 +73,8 @@ class ScheduledIT {
 
     private static void fire(ConfigurableApplicationContext app, String bean, String method) {
         app.getBean(ScheduledTaskHolder.class).getScheduledTasks().stream()
-                .filter(task -> task.toString().contains(bean) && task.toString().contains(method))
+                .filter(task ->
+                        task.toString().contains(bean) && task.toString().contains(method))
                 .findFirst()
                 .orElseThrow()
                 .getTask()

@@ -50,8 +50,7 @@ final class MethodCaches {
                                             type(context),
                                             operation instanceof CacheableOperation,
                                             deferred,
-                                            tags.stored(context),
-                                            tags.ttl(context))
+                                            tags.view(context))
                             : cache);
         }
         return typed;

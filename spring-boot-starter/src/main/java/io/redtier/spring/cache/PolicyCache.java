@@ -4,12 +4,10 @@ import io.redtier.runtime.CacheLoadException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
-import java.time.Duration;
-import java.util.Collection;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NullValue;
 import org.springframework.cache.support.SimpleValueWrapper;
@@ -39,18 +37,11 @@ class PolicyCache implements Cache {
      *
      * @param isRead         whether what is put is the result of a miss, not a change
      * @param deferredWrites whether writes wait for the commit even if those of this cache do not
-     * @param tags           derives the tags of the result; null if the method declares none
-     * @param ttl            derives the TTL of the result; null if the method declares none
+     * @param view           adds the tags and the TTL of the result; null if the method declares neither
      */
-    PolicyCache forCall(
-            Type type,
-            boolean isRead,
-            boolean deferredWrites,
-            Function<Object, Collection<String>> tags,
-            Function<Object, Duration> ttl) {
-        ObjectCache untagged = manager.objects(name, type);
-        ObjectCache tagged = tags == null ? untagged : untagged.taggedBy(tags);
-        ObjectCache typed = ttl == null ? tagged : tagged.withTtl(ttl);
+    PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites, UnaryOperator<ObjectCache> view) {
+        ObjectCache plain = manager.objects(name, type);
+        ObjectCache typed = view == null ? plain : view.apply(plain);
         boolean deferred = transactionAware || deferredWrites;
         return isRead
                 ? new CachedCall(name, manager, typed, deferred)

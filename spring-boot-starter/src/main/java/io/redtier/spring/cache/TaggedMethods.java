@@ -5,14 +5,15 @@ import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
 import io.redtier.runtime.method.TtlExpression;
+import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
@@ -39,13 +40,23 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         return tags(method, target).invalidated();
     }
 
-    /** Returns what derives the tags of a call's result, or null. */
-    Function<Object, Collection<String>> stored(CacheOperationInvocationContext<?> call) {
-        TagTemplates templates =
-                tags(call.getMethod(), call.getTarget().getClass()).stored();
-        if (templates == null) {
+    /** Returns what gives a cache the tags and the TTL of a call's result; null if the method declares neither. */
+    UnaryOperator<ObjectCache> view(CacheOperationInvocationContext<?> call) {
+        Tags declared = tags(call.getMethod(), call.getTarget().getClass());
+        TtlExpression ttl = declared.ttl();
+        if (declared.stored() == null && ttl == null) {
             return null;
         }
+        return cache -> {
+            ObjectCache tagged = declared.stored() == null ? cache : cache.taggedBy(stored(declared.stored(), call));
+            return ttl == null
+                    ? tagged
+                    : tagged.withTtl(result -> ttl.evaluate(arguments(call), result, Instant.now()));
+        };
+    }
+
+    private static Function<Object, Collection<String>> stored(
+            TagTemplates templates, CacheOperationInvocationContext<?> call) {
         if (call.getOperation() instanceof CacheableOperation
                 && Transactions.readsOlderSnapshot(
                         call.getMethod(), call.getTarget().getClass())) {
@@ -57,12 +68,6 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
             };
         }
         return result -> templates.evaluate(arguments(call), result);
-    }
-
-    /** Returns what derives the TTL of a call's result, or null. */
-    Function<Object, Duration> ttl(CacheOperationInvocationContext<?> call) {
-        TtlExpression ttl = tags(call.getMethod(), call.getTarget().getClass()).ttl();
-        return ttl == null ? null : result -> ttl.evaluate(arguments(call), result, Instant.now());
     }
 
     /** Spring has flattened variable arguments. */

@@ -24,8 +24,8 @@ class WriteBehindIT {
                 .build()) {
             Instances.awaitConnected(redtier);
             PolicyCache products = (PolicyCache) new RedtierCacheManager(redtier).getCache("products");
-            Cache read = products.forCall(String.class, true, false, null, null);
-            Cache changed = products.forCall(String.class, false, false, null, null);
+            Cache read = products.forCall(String.class, true, false, null);
+            Cache changed = products.forCall(String.class, false, false, null);
 
             assertThat(read.get("42")).isNull();
             read.put("42", "as the database has it");

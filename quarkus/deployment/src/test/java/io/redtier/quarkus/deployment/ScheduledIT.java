@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ScheduledIT {
     @RegisterExtension
     static final QuarkusUnitTest APP = RealRedis.attachTo(new QuarkusUnitTest()
-            .withApplicationRoot(app -> app.addClasses(Jobs.class))
+            .withApplicationRoot(app -> app.addClasses(Jobs.class, RealRedis.class))
             .overrideConfigKey("quarkus.cache.type", "redtier")
             .overrideConfigKey("redtier.command-timeout", "10s")
             .overrideConfigKey("redtier.caches.tokens.ttl", "1h")
