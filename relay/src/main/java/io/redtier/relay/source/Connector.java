@@ -6,8 +6,10 @@ import io.redtier.relay.api.RelayConfig.Tls;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.relay.resp.ErrorReplyException;
 import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.document.AddressRule;
 import io.redtier.runtime.tls.NodeSocketFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
@@ -17,10 +19,12 @@ public final class Connector {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Source source;
+    private final AddressRule addresses;
     private final List<Address> endpoints;
     private final SSLSocketFactory tls;
 
-    public Connector(Source source) {
+    public Connector(Source source, AddressRule addresses) {
+        this.addresses = addresses;
         this.source = source;
         this.endpoints = source.endpoints().stream().map(Address::parse).toList();
         this.tls = source.tls() == null
@@ -56,11 +60,14 @@ public final class Connector {
     private RespConnection open(Address address, Login login, String field) throws ProblemException {
         RespConnection connection;
         try {
+            addresses.require(InetAddress.getAllByName(address.host()));
             connection = RespConnection.open(address.host(), address.port(), tls, TIMEOUT);
         } catch (IOException e) {
             throw ProblemException.of(address, "connections", e);
         }
         try {
+            // The name can have resolved differently the second time.
+            addresses.require(InetAddress.getByName(connection.peer()));
             if (login != null && (login.user() == null || login.user().isEmpty())) {
                 connection.call("AUTH", login.password());
             } else if (login != null) {

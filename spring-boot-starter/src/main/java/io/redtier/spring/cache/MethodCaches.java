@@ -50,7 +50,7 @@ final class MethodCaches {
                                             type(context),
                                             operation instanceof CacheableOperation,
                                             deferred,
-                                            tags.stored(context))
+                                            tags.view(context))
                             : cache);
         }
         return typed;
