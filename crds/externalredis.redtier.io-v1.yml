@@ -506,6 +506,12 @@ spec:
                           description: Time since which the caches of the namespace
                             store no new values (RFC 3339). Absent while they do.
                           type: string
+                        overBudgetUntil:
+                          description: Time at which the caches store values again,
+                            unless a new sample confirms that the namespace is over
+                            its budget (RFC 3339). Present only while that decision
+                            rests on an old sample.
+                          type: string
                       required:
                       - name
                       type: object

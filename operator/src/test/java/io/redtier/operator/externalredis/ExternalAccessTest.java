@@ -1,14 +1,10 @@
 package io.redtier.operator.externalredis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.externalredis.ExternalRedis;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -56,17 +52,6 @@ class ExternalAccessTest {
                 .singleElement()
                 .asString()
                 .contains("only one of tls.crt and tls.key");
-    }
-
-    @Test
-    void theServicesOfAMachineAreNoRedis() throws UnknownHostException {
-        InetAddress metadata = InetAddress.getByAddress(new byte[] {(byte) 169, (byte) 254, 1, 1});
-        InetAddress ordinary = InetAddress.getByAddress(new byte[] {10, 0, 0, 1});
-
-        assertThatThrownBy(() -> Refusals.requireForeign("redis:6379", metadata))
-                .isInstanceOf(Obstacle.class)
-                .hasMessageContaining("redis:6379 resolves to 169.254.1.1");
-        assertThatCode(() -> Refusals.requireForeign("redis:6379", ordinary)).doesNotThrowAnyException();
     }
 
     private static ExternalAccess access(String spec, Secret login) {

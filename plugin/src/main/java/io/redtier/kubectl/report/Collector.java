@@ -8,7 +8,9 @@ import io.redtier.kubectl.status.ClusterSummary;
 import io.redtier.kubectl.status.StatusTree;
 import io.redtier.kubectl.text.Style;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,12 +30,23 @@ final class Collector {
 
     private final Kubectl kubectl;
     private final List<String> problems = new ArrayList<>();
+    private final Map<Kind, List<JsonNode>> resources = new EnumMap<>(Kind.class);
     private final Report report;
 
     private Collector(Kubectl kubectl) {
         this.kubectl = kubectl;
-        this.report = new Report(new Redaction(KnownSecrets.of(tryTo(
-                "Secrets (secret values were redacted by pattern only)", () -> kubectl.list("secrets"), List.of()))));
+        // The one thing without which a report is none: its failure ends the command.
+        resources.put(Kind.RedisCluster, kubectl.list(Kind.RedisCluster.resource()));
+        for (Kind kind : Kind.values()) {
+            resources.computeIfAbsent(
+                    kind, any -> tryTo(kind.resource(), () -> kubectl.list(kind.resource()), List.of()));
+        }
+        this.report = new Report(new Redaction(
+                KnownSecrets.of(tryTo(
+                        "Secrets (secret values were redacted by pattern only)",
+                        () -> kubectl.list("secrets"),
+                        List.of())),
+                resources.values().stream().flatMap(List::stream).toList()));
     }
 
     static Report collect(Kubectl kubectl, Function<JsonNode, ClusterSummary> summary) {
@@ -43,18 +56,13 @@ final class Collector {
     }
 
     private void collect(Function<JsonNode, ClusterSummary> summary) {
-        // The one thing without which a report is none: its failure ends the command.
-        List<JsonNode> clusters = kubectl.list(Kind.RedisCluster.resource());
+
         report.addText(
                 "status.txt",
-                clusters.stream()
+                resources.get(Kind.RedisCluster).stream()
                         .flatMap(cluster -> StatusTree.of(summary.apply(cluster), new Style(false)).lines().stream())
                         .collect(Collectors.joining("\n", "", "\n")));
-        report.addYaml("redisclusters.yaml", clusters);
-        add(Kind.RedisBackup.resource());
-        add(Kind.ExternalRedis.resource());
-        add(Kind.CachePolicy.resource());
-        add(Kind.RateLimitPolicy.resource());
+        resources.forEach((kind, found) -> report.addYaml(kind.resource().replace(".redtier.io", ".yaml"), found));
         add("statefulsets", OF_CLUSTERS);
         add("persistentvolumeclaims", OF_CLUSTERS);
         List<JsonNode> pods = add("pods", OF_CLUSTERS);
@@ -67,7 +75,7 @@ final class Collector {
 
     private List<JsonNode> add(String kind, String... selection) {
         List<JsonNode> found = tryTo(kind, () -> kubectl.list(kind, selection), List.of());
-        report.addYaml(kind.replace(".redtier.io", "") + ".yaml", found);
+        report.addYaml(kind + ".yaml", found);
         return found;
     }
 
