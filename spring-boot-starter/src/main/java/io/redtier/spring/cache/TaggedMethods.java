@@ -1,14 +1,19 @@
 package io.redtier.spring.cache;
 
 import io.redtier.runtime.CacheTags;
+import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
+import io.redtier.runtime.method.TtlExpression;
+import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Method;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
@@ -17,10 +22,10 @@ import org.springframework.core.MethodClassKey;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
-/** Reads {@link CacheTags} and {@link InvalidateTags}, and matches the methods that invalidate. Thread-safe. */
+/** Reads {@link CacheTags}, {@link CacheTtl} and {@link InvalidateTags}, and matches the methods that invalidate. Thread-safe. */
 final class TaggedMethods extends StaticMethodMatcherPointcut {
     /** Each part is null if the method lacks its annotation. */
-    private record Tags(TagTemplates stored, TagTemplates invalidated) {}
+    private record Tags(TagTemplates stored, TagTemplates invalidated, TtlExpression ttl) {}
 
     private final Map<MethodClassKey, Tags> methods = new ConcurrentHashMap<>();
 
@@ -35,13 +40,23 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         return tags(method, target).invalidated();
     }
 
-    /** Returns what derives the tags of a call's result, or null. */
-    Function<Object, Collection<String>> stored(CacheOperationInvocationContext<?> call) {
-        TagTemplates templates =
-                tags(call.getMethod(), call.getTarget().getClass()).stored();
-        if (templates == null) {
+    /** Returns what gives a cache the tags and the TTL of a call's result; null if the method declares neither. */
+    UnaryOperator<ObjectCache> view(CacheOperationInvocationContext<?> call) {
+        Tags declared = tags(call.getMethod(), call.getTarget().getClass());
+        TtlExpression ttl = declared.ttl();
+        if (declared.stored() == null && ttl == null) {
             return null;
         }
+        return cache -> {
+            ObjectCache tagged = declared.stored() == null ? cache : cache.taggedBy(stored(declared.stored(), call));
+            return ttl == null
+                    ? tagged
+                    : tagged.withTtl(result -> ttl.evaluate(arguments(call), result, Instant.now()));
+        };
+    }
+
+    private static Function<Object, Collection<String>> stored(
+            TagTemplates templates, CacheOperationInvocationContext<?> call) {
         if (call.getOperation() instanceof CacheableOperation
                 && Transactions.readsOlderSnapshot(
                         call.getMethod(), call.getTarget().getClass())) {
@@ -75,13 +90,15 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         Method method = AopUtils.getMostSpecificMethod(called, ClassUtils.getUserClass(target));
         CacheTags stored = AnnotatedElementUtils.findMergedAnnotation(method, CacheTags.class);
         InvalidateTags invalidated = AnnotatedElementUtils.findMergedAnnotation(method, InvalidateTags.class);
-        if (stored != null && usesJCache(method)) {
-            throw new IllegalArgumentException("@CacheTags on " + method
+        CacheTtl ttl = AnnotatedElementUtils.findMergedAnnotation(method, CacheTtl.class);
+        if ((stored != null || ttl != null) && usesJCache(method)) {
+            throw new IllegalArgumentException((stored != null ? "@CacheTags" : "@CacheTtl") + " on " + method
                     + " has no effect with JCache annotations; use Spring's @Cacheable or @CachePut");
         }
         return new Tags(
                 stored == null ? null : TagTemplates.parse(stored.value(), method),
-                invalidated == null ? null : TagTemplates.parse(invalidated.value(), method));
+                invalidated == null ? null : TagTemplates.parse(invalidated.value(), method),
+                ttl == null ? null : TtlExpression.parse(ttl.value(), method));
     }
 
     /** Spring's interceptor for these annotations does not tell a cache which method calls it. */
