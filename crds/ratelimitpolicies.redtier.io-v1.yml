@@ -624,6 +624,11 @@ spec:
                       - message: 'from and name belong together; set both, for example
                           from: Claim and name: plan'
                         rule: has(self.from) == has(self.name)
+                      - fieldPath: .name
+                        message: invalid header name; use only the name, without a
+                          colon, spaces or a value, such as X-User-Id
+                        rule: '!has(self.from) || self.from != ''Header'' || !has(self.name)
+                          || self.name.matches(''^[A-Za-z0-9!#$%&*+.^_|~-]+$'')'
                     rate:
                       description: The number of requests allowed per time window.
                       properties:
@@ -1293,6 +1298,11 @@ spec:
                           type: array
                       type: object
                     type: array
+                  unknownHostChecks:
+                    description: Checks of about the last ten minutes for a host that
+                      no targeted route of the namespace has. Such requests are not
+                      limited. Absent until a pod of version 1.0.0 or later has reported.
+                    type: integer
                 type: object
               instances:
                 description: How many instances have loaded the published revision.

@@ -1228,6 +1228,11 @@ spec:
                           type: array
                       type: object
                     type: array
+                  unknownHostChecks:
+                    description: Checks of about the last ten minutes for a host that
+                      no targeted route of the namespace has. Such requests are not
+                      limited. Absent until a pod of version 1.0.0 or later has reported.
+                    type: integer
                 type: object
               instances:
                 description: How many instances have loaded the published revision.
