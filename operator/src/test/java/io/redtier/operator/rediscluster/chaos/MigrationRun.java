@@ -23,11 +23,8 @@ final class MigrationRun {
 
     /** Needs 3 MiB in listpacks, and over 20 MiB in hash tables. */
     private static final String LARGE_HASHES = """
-            for key = 1, 600 do
-              local fields = {}
-              for i = 1, 700 do fields[2 * i - 1] = 'u' .. i; fields[2 * i] = i end
-              redis.call('HSET', KEYS[1] .. key, unpack(fields))
-            end""";
+            for i = 1, 700 do redis.call('HSET', KEYS[1], 'u' .. i, i) end
+            for key = 1, 600 do redis.call('COPY', KEYS[1], KEYS[1] .. key) end""";
 
     private final Arena arena;
     private final MigrationSetup setup;
