@@ -4,6 +4,7 @@ import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
 import io.redtier.sidecar.http.Forwarding;
+import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -131,8 +132,9 @@ final class BackgroundRevalidation {
         return cacheContext
                 .runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch))
                 .transform(deleted -> invalidation == null
-                        ? Future.failedFuture(failure)
-                        : invalidation.purge().afterFailure(HttpMethod.GET, failure));
+                        ? Future.succeededFuture()
+                        : invalidation.afterFailure(HttpMethod.GET, failure, Unanswered.APP_FAILED))
+                .transform(done -> Future.failedFuture(failure));
     }
 
     private Future<Void> store(

@@ -1,5 +1,7 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.sidecar.http.Unanswered;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,10 +18,18 @@ import java.util.Set;
 record CacheInvalidation(
         HttpServerRequest request, CacheRequest cacheRequest, CacheRules cacheRules, CacheContext cacheContext)
         implements CacheInterceptor {
-    /** An unreadable response may have named any path. */
+    /** An unreadable response may have named any path. Without a response, the request may still have changed its own path. */
     @Override
     public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {
-        return cacheRules.untaggedResponses().afterFailure(request.method(), failure);
+        UnreadableResponseException unreadable = UnreadableResponseException.of(failure);
+        Future<Void> invalidated = Future.succeededFuture();
+        if (unreadable != null) {
+            invalidated = cacheRules.untaggedResponses().run(unreadable);
+        } else if (cacheRequest != null && Unanswered.of(context, failure) != Unanswered.NOT_PROCESSED) {
+            invalidated =
+                    cacheContext.runBlocking(() -> cacheContext.responseStore().invalidate(cacheRequest));
+        }
+        return invalidated.transform(done -> Future.failedFuture(failure));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.redtier.sidecar.cache;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -19,14 +18,14 @@ import org.slf4j.LoggerFactory;
 record CachePurge(List<String> caches, Function<String, CompletionStage<Boolean>> invalidateAll) {
     private static final Logger LOG = LoggerFactory.getLogger(CachePurge.class);
 
-    /** Purges the caches if a failed request may have lost an invalidation. Then passes the failure on. */
-    <T> Future<T> afterFailure(HttpMethod method, Throwable failure) {
-        UnreadableResponseException unreadable = UnreadableResponseException.of(failure);
-        if (unreadable == null || !CacheRequest.isUnsafe(method) && !UnreadableResponseException.isTooLarge(failure)) {
-            return Future.failedFuture(failure);
-        }
-        return run("an invalidation may have been lost: " + unreadable.getMessage())
-                .transform(done -> Future.failedFuture(failure));
+    /** Purges the caches because the invalidations of a response cannot be read. */
+    Future<Void> run(UnreadableResponseException unreadable) {
+        return run(reason(unreadable.getMessage()));
+    }
+
+    /** Returns the reason for a purge after a failed request. */
+    static String reason(String cause) {
+        return "an invalidation may have been lost: " + cause;
     }
 
     /** Purges the caches. Never fails, because the app has already made its change. */

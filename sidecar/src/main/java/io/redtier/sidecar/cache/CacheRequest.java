@@ -65,7 +65,9 @@ public record CacheRequest(
                         cacheRule.credentialHeaders().keyPrefix(),
                         target.authority,
                         target.path,
-                        target.query,
+                        cacheRule.secretParameters().occurIn(target.query)
+                                ? ResponseKeys.concealed(target.query)
+                                : target.query,
                         headers),
                 target,
                 headers,

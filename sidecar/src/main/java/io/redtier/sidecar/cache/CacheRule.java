@@ -17,6 +17,7 @@ import java.util.TreeSet;
  * @param paths  whose responses it caches
  * @param vary   names of the request headers that are part of each cache key, in lower case and sorted
  * @param credentialHeaders finds the credentials of requests
+ * @param secretParameters tell which queries are hashed in keys
  * @param steps  the cache itself
  */
 public record CacheRule(
@@ -25,6 +26,7 @@ public record CacheRule(
         List<PathPattern> paths,
         List<String> vary,
         CredentialHeaders credentialHeaders,
+        SecretParameters secretParameters,
         CacheSteps<ResponseCacheEntry> steps) {
     /** @param secrets see {@link IdentityHeaders#secrets} */
     public static CacheRule of(
@@ -37,7 +39,12 @@ public record CacheRule(
                 policy.http().paths().stream().map(PathPattern::of).toList(),
                 List.copyOf(vary),
                 new CredentialHeaders(secrets, policy.http().identityHeaders(), List.copyOf(vary)),
+                SecretParameters.NONE,
                 steps);
+    }
+
+    CacheRule with(SecretParameters parameters) {
+        return new CacheRule(name, policy, paths, vary, credentialHeaders, parameters, steps);
     }
 
     boolean matches(List<String> segments) {

@@ -6,6 +6,8 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.limit.PathPattern;
 import io.redtier.sidecar.http.Requests;
+import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,9 @@ import java.util.function.Predicate;
 
 /** The cache rules of the policy document in force. Thread-safe. */
 public final class CacheRules {
+    private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
+
+    private final ThrottledPurge throttledPurge = new ThrottledPurge(PURGE_INTERVAL, this::purgeTagged);
     private PolicyDocument document;
     private Function<String, CacheSteps<ResponseCacheEntry>> caches;
     private volatile List<CacheRule> rules = List.of();
@@ -46,9 +51,11 @@ public final class CacheRules {
         List<CacheRule> found = new ArrayList<>();
         if (document != null && caches != null) {
             Set<String> secrets = IdentityHeaders.secrets(document.limits().values());
+            SecretParameters parameters = SecretParameters.of(document.limits().values());
             document.caches().forEach((name, policy) -> {
                 if (policy.http() != null) {
-                    found.add(CacheRule.of(name, policy, secrets, caches.apply(name)));
+                    found.add(CacheRule.of(name, policy, secrets, caches.apply(name))
+                            .with(parameters));
                 }
             });
         }
@@ -59,10 +66,16 @@ public final class CacheRules {
                 && document.caches().values().stream()
                         .anyMatch(cache -> (cache.http() != null || cache.suspended()) && CacheRule.hidesTags(cache));
         tagInvalidation = hasTags && connected != null
-                ? new TagInvalidation(connected::invalidateTagsAsync, purge(CacheEntry::hasTags))
+                ? new TagInvalidation(connected::invalidateTagsAsync, purge(CacheEntry::hasTags), throttledPurge)
                 : null;
         untaggedResponses = purge(cache -> cache.http() != null && !cache.hasTags());
         rules = List.copyOf(found);
+    }
+
+    /** Uses the current document, because the purge may have been deferred. */
+    private Future<Void> purgeTagged(String reason) {
+        TagInvalidation current = tagInvalidation;
+        return current == null ? Future.succeededFuture() : current.purge().run(reason);
     }
 
     private CachePurge purge(Predicate<CacheEntry> selected) {

@@ -67,6 +67,11 @@ public final class ResponseKeys {
         return "R" + hash(rule).substring(0, RULE_DIGITS) + ':';
     }
 
+    /** Returns a query for which {@link #base} hashes the whole URL. No request has it, because targets cannot contain '#'. */
+    static String concealed(String query) {
+        return query + '#';
+    }
+
     /** The key of a response that varies by these headers. */
     public static String of(String base, List<String> vary, MultiMap headers) {
         if (vary.isEmpty()) {

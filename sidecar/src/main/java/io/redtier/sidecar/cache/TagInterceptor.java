@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.sidecar.http.Unanswered;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.httpproxy.ProxyContext;
@@ -18,9 +19,9 @@ record TagInterceptor(ProxyInterceptor cache, TagInvalidation invalidation, bool
         implements ProxyInterceptor {
     @Override
     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
-        return cache.handleProxyRequest(context)
-                .recover(failure ->
-                        invalidation.purge().afterFailure(context.request().getMethod(), failure));
+        return cache.handleProxyRequest(context).recover(failure -> invalidation
+                .afterFailure(context.request().getMethod(), failure, Unanswered.of(context, failure))
+                .transform(done -> Future.failedFuture(failure)));
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.document.TagNames;
+import io.redtier.sidecar.http.Unanswered;
+import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,12 +21,31 @@ import org.slf4j.LoggerFactory;
  *
  * @param invalidate invalidates tags in all caches of the workload
  * @param purge      purges all caches with tags
+ * @param throttled  does the same after failures that rarely lose an invalidation
  */
-record TagInvalidation(Function<Collection<String>, CompletionStage<Boolean>> invalidate, CachePurge purge) {
+record TagInvalidation(
+        Function<Collection<String>, CompletionStage<Boolean>> invalidate, CachePurge purge, ThrottledPurge throttled) {
     private static final Logger LOG = LoggerFactory.getLogger(TagInvalidation.class);
 
     /** The capacity of the log of invalidated tags. With more tags, all values with tags would be loaded again anyway. */
     private static final int MAX_TAGS = 50_000;
+
+    /** Purges the caches if a failed request may have lost an invalidation. Never fails. */
+    Future<Void> afterFailure(HttpMethod method, Throwable failure, Unanswered progress) {
+        UnreadableResponseException unreadable = UnreadableResponseException.of(failure);
+        if (!CacheRequest.isUnsafe(method)) {
+            return UnreadableResponseException.isTooLarge(failure)
+                    ? throttled.request(CachePurge.reason(unreadable.getMessage()))
+                    : Future.succeededFuture();
+        }
+        if (unreadable != null) {
+            return purge.run(unreadable);
+        }
+        return progress == Unanswered.APP_FAILED
+                ? throttled.request(
+                        CachePurge.reason("the app did not answer a " + method + " request; check the app's log"))
+                : Future.succeededFuture();
+    }
 
     /** Removes the invalidation header and carries it out. Never fails, because the app has already made its change. */
     Future<Void> apply(MultiMap responseHeaders) {

@@ -15,12 +15,25 @@ public final class UnreadableResponseException extends IOException {
     private final boolean tooLarge;
 
     private UnreadableResponseException(boolean tooLarge) {
-        super(
+        this(
+                tooLarge,
                 tooLarge
                         ? "the response headers exceed " + (MAX_HEADER_BYTES >> 20)
                                 + " MiB; send fewer or shorter tags and headers"
                         : "the status line or a header is not valid HTTP/1.1; check what the app sends");
+    }
+
+    private UnreadableResponseException(boolean tooLarge, String message) {
+        super(message);
         this.tooLarge = tooLarge;
+    }
+
+    /** Returns the failure of a response whose headers do not fit into the sidecar's memory at the moment. */
+    public static UnreadableResponseException ofMemory() {
+        return new UnreadableResponseException(
+                true,
+                "too many responses with large headers are in progress; send fewer or shorter tags and headers,"
+                        + " or increase the sidecar's heap");
     }
 
     /** @param cause the failure of the HTTP/1.1 decoder; null if the decoder has accepted the response */

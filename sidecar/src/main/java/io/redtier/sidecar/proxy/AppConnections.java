@@ -31,8 +31,15 @@ final class AppConnections {
     private final HttpClient pooled;
     private final HttpClient unpooled;
     private final ConnectionReuse reuse;
+    private final LargeHeadBudget largeHeads;
 
-    AppConnections(Vertx vertx, SidecarConfig config, ConnectionReuse reuse, Handler<HttpConnection> onOpen) {
+    AppConnections(
+            Vertx vertx,
+            SidecarConfig config,
+            ConnectionReuse reuse,
+            LargeHeadBudget largeHeads,
+            Handler<HttpConnection> onOpen) {
+        this.largeHeads = largeHeads;
         this.reuse = reuse;
         this.onOpen = onOpen;
         this.vertx = vertx;
@@ -43,6 +50,10 @@ final class AppConnections {
 
     SocketAddress address() {
         return SocketAddress.inetSocketAddress(config.appPort(), config.appHost());
+    }
+
+    LargeHeadBudget largeHeads() {
+        return largeHeads;
     }
 
     /** Reuses connections. */
@@ -73,7 +84,8 @@ final class AppConnections {
                         .setHttp2MaxSize(MAX_HTTP2_CONNECTIONS)
                         .setCleanerPeriod((int) CLEANER_PERIOD.toMillis()))
                 .withConnectHandler(connection -> {
-                    AppCodec.install(connection, UnreadableResponseException.MAX_HEADER_BYTES, reuse::suspend);
+                    AppCodec.install(
+                            connection, UnreadableResponseException.MAX_HEADER_BYTES, largeHeads, reuse::suspend);
                     onOpen.handle(connection);
                 })
                 .build();

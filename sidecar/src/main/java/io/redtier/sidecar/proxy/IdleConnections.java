@@ -1,12 +1,15 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -98,6 +101,9 @@ final class IdleConnections {
         /** Whether all has come of the last request. */
         private boolean whole;
 
+        /** The headers of the newest request, which waits for its turn if it is not {@link #last}. */
+        private Object newestHeaders;
+
         private boolean hasRead;
         private long readSince;
 
@@ -109,9 +115,49 @@ final class IdleConnections {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             hasRead = true;
+            if (isWithinPipelinedRequest() && isMalformedBody(message)) {
+                ReferenceCountUtil.release(message);
+                ChannelFuture unused = context.close();
+                return;
+            }
             whole = message == LastHttpContent.EMPTY_LAST_CONTENT
                     || !(message instanceof DefaultHttpRequest) && message instanceof LastHttpContent;
+            if (message instanceof DefaultHttpRequest request) {
+                newestHeaders = request.headers();
+            }
             context.fireChannelRead(message);
+        }
+
+        /**
+         * Vert.x throws if a connection closes within a pipelined request that has not begun. The request before it would then
+         * never end. It is safe to complete the truncated request, because {@link InFlightRequests} starts none on a closed
+         * connection.
+         */
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            if (isWithinPipelinedRequest()) {
+                context.fireChannelRead(LastHttpContent.EMPTY_LAST_CONTENT);
+            }
+            context.fireChannelInactive();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (isWithinPipelinedRequest()) {
+                ChannelFuture unused = context.close();
+            } else {
+                context.fireExceptionCaught(cause);
+            }
+        }
+
+        private static boolean isMalformedBody(Object message) {
+            return !(message instanceof DefaultHttpRequest)
+                    && message instanceof HttpContent content
+                    && content.decoderResult().isFailure();
+        }
+
+        private boolean isWithinPipelinedRequest() {
+            return !whole && last != null && newestHeaders != null && newestHeaders != last.headers();
         }
 
         boolean isLate(long now) {

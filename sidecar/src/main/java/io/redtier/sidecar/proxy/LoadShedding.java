@@ -32,6 +32,8 @@ public final class LoadShedding {
     private final Counter shedRequests;
     private final StalledConnections stalled;
     private final Counter shedUploads;
+    private final LargeHeadBudget largeHeads =
+            new LargeHeadBudget(Runtime.getRuntime().maxMemory());
     private final AtomicInteger uploads = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARNING_INTERVAL);
@@ -96,6 +98,10 @@ public final class LoadShedding {
                     // A gateway would take the status 200 of a gRPC response for a successful check.
                     .answerAsJson(request);
         };
+    }
+
+    LargeHeadBudget largeHeads() {
+        return largeHeads;
     }
 
     /** Counts and logs a request for which there was no memory. */

@@ -99,7 +99,8 @@ public final class ProxyVerticle extends AbstractVerticle {
 
     /** The chain of a request: rate limits, then the response cache, then the app. The first two may answer it themselves. */
     private Handler<HttpServerRequest> chain(AdmittedRequests admitted, TicketRefunds refunds) {
-        AppConnections connections = new AppConnections(vertx, config, reuse, shedding::watchBuffer);
+        AppConnections connections =
+                new AppConnections(vertx, config, reuse, shedding.largeHeads(), shedding::watchBuffer);
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 

@@ -1,0 +1,43 @@
+package io.redtier.sidecar.proxy;
+
+import io.redtier.sidecar.http.UnreadableResponseException;
+import java.util.concurrent.Semaphore;
+
+/** Bounds the memory of large response headers. All event loops share it. Thread-safe. */
+final class LargeHeadBudget {
+
+    /** Headers up to this size need no reservation. */
+    static final int FREE_BYTES = 64 * 1024;
+
+    /** Decoding, parsing and storing make several copies of the headers. */
+    private static final int HEAP_SHARE = 12;
+    /** A waiting response holds up to twice {@link #FREE_BYTES} in network buffers. */
+    private static final int HEAP_PER_WAITING = 300 * 1024;
+
+    private final Semaphore bytes;
+    private final Semaphore waiting;
+
+    /** @param heap the maximum size of the heap, in bytes */
+    LargeHeadBudget(long heap) {
+        long share = Math.max(heap / HEAP_SHARE, 2L * UnreadableResponseException.MAX_HEADER_BYTES);
+        this.bytes = new Semaphore((int) Math.min(Integer.MAX_VALUE, share));
+        this.waiting = new Semaphore((int) Math.min(Integer.MAX_VALUE, heap / HEAP_PER_WAITING));
+    }
+
+    boolean tryReserve(int size) {
+        return bytes.tryAcquire(size);
+    }
+
+    void release(int size) {
+        bytes.release(size);
+    }
+
+    /** Returns whether one more response may wait for a reservation. */
+    boolean tryBeginWaiting() {
+        return waiting.tryAcquire();
+    }
+
+    void endWaiting() {
+        waiting.release();
+    }
+}
