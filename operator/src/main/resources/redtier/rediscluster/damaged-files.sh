@@ -129,7 +129,8 @@ keep_damaged_files() {
     approval=$({ echo "$CLUSTER_UID $pod" && stat -c '%n %s' "$aof"/appendonly.aof.*; } | sha256sum | cut -c 1-16)
     [ "${APPROVED_REPAIR:-}" = "$approval" ] \
       || refuse "$kept_files. If another pod holds the data, make that pod the primary instead of repairing. A repair starts" \
-        "with the next restart of the container; delete the pod to skip the back-off. To repair the append-only file of $pod," \
+        "with the next restart of the container. You can skip the back-off if you delete the pod, but not if its" \
+        "PersistentVolumeClaim is being deleted: that would erase the data. To repair the append-only file of $pod," \
         "keeping the original and losing the writes that cannot be read: kubectl annotate rdc $CLUSTER_NAME -n $NAMESPACE" \
         "--overwrite redtier.io/approve=$approval"
     : >"$run/waiting"

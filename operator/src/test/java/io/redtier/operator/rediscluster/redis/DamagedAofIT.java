@@ -122,6 +122,7 @@ class DamagedAofIT {
         AofHoles.awaitExit(pods, POD);
         String remedy = lastLogLine();
         assertThat(remedy).contains("kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=");
+        assertThat(remedy).contains("delete the pod, but not if its PersistentVolumeClaim is being deleted");
         assertThat(file).hasBinaryContent(damaged);
 
         approve(remedy.substring(remedy.lastIndexOf('=') + 1));
