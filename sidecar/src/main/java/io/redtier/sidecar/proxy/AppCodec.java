@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.redtier.sidecar.http.UnreadableResponseException;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
@@ -47,6 +48,12 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
     private final Consumer<String> onExcess;
     /** Whether a request has been sent whose answer has not ended. */
     private boolean awaitsResponse;
+
+    /** Whether a request has begun whose last byte has not been written. */
+    private boolean sendsRequest;
+
+    /** The request that the pool has last given this connection to. */
+    private HttpClientRequest user;
 
     private boolean askedForHead;
     private boolean askedForUpgrade;
@@ -84,6 +91,22 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
     /** The one of a connection, or null if that is one of HTTP/2. */
     static AppCodec of(HttpConnection connection) {
         return ((ConnectionBase) connection).channel().pipeline().get(NAME) instanceof AppCodec codec ? codec : null;
+    }
+
+    /** Records that the pool has given this connection to a request. */
+    void use(HttpClientRequest request) {
+        user = request;
+    }
+
+    /**
+     * Aborts an exchange with the app, unless it is complete. Vert.x would close the connection even then, although the
+     * pool may have given it to another request.
+     */
+    static void abort(HttpClientRequest request) {
+        AppCodec codec = of(request.connection());
+        if (codec == null || (request.equals(codec.user) && (codec.sendsRequest || codec.awaitsResponse))) {
+            request.reset();
+        }
     }
 
     /** Has the next request's interim answers (1xx) told to somebody; of others none are passed on. */
@@ -131,6 +154,7 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
                 askedForUpgrade = request.headers().contains(HttpHeaderNames.UPGRADE);
                 target = request.uri();
             }
+            sendsRequest = !(message instanceof LastHttpContent);
             super.encode(context, message, out);
         }
     }

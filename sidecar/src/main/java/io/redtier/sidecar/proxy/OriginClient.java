@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.StreamResetException;
 import io.vertx.core.http.impl.HttpClientConnection;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.httpproxy.Body;
@@ -21,6 +22,7 @@ import io.vertx.httpproxy.ProxyInterceptor;
 import io.vertx.httpproxy.ProxyResponse;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -75,12 +77,15 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
                 return create(context);
             }
             request.response().onSuccess(answer -> {
+                // Replaces the proxy's handler, which also resets a complete exchange.
+                clientRequest.response().exceptionHandler(failure -> AppCodec.abort(request));
                 hideCacheControl(context, answer.headers());
                 streaming.answered(context, answer, codec != null && codec.isFollowed());
             });
             if (codec == null) {
                 request.earlyHintsHandler(hints -> InterimResponses.hint(clientRequest, hints));
             } else {
+                codec.use(request);
                 codec.tellInterim(interim -> InterimResponses.send(clientRequest, interim));
             }
             streaming.begin(clientRequest, request);
@@ -149,7 +154,9 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     }
 
     private static boolean wasClosed(Throwable failure) {
+        // The proxy resets a request that it cannot write.
         return failure instanceof HttpClosedException
+                || failure instanceof StreamResetException && failure.getCause() instanceof ClosedChannelException
                 || failure instanceof IOException
                         && !(failure instanceof ConnectException)
                         && !UnreadableResponseException.isTooLarge(failure);

@@ -133,7 +133,7 @@ final class ResponseStreaming implements ProxyInterceptor {
         }
         // The connection ends also where the app has ended too early, and an answer that has begun can't say so.
         return sent.future().onFailure(failure -> {
-            answer.request().reset();
+            AppCodec.abort(answer.request());
             response.reset();
         });
     }
