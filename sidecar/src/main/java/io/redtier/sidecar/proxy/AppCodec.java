@@ -39,12 +39,13 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
     private static final int FIRST_FINAL = 200;
 
     /** A decoder keeps a buffer as large as the longest line it has read, so its connection is closed after a larger head. */
-    private static final int MAX_REUSED_HEAD = 64 * 1024;
+    private static final int MAX_REUSED_HEAD = LargeHeadBudget.FREE_BYTES;
 
     /** What is read there is not wanted. */
     private static final ByteBuffer ANYTHING = ByteBuffer.allocateDirect(1);
 
     private final Channel channel;
+    private final LargeHeadGate gate;
     private final Consumer<String> onExcess;
     /** Whether a request has been sent whose answer has not ended. */
     private boolean awaitsResponse;
@@ -64,7 +65,8 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
 
     private Consumer<HttpResponse> onInterim;
 
-    private AppCodec(Channel channel, int maxHead, Consumer<String> onExcess) {
+    private AppCodec(Channel channel, int maxHead, LargeHeadGate gate, Consumer<String> onExcess) {
+        this.gate = gate;
         this.channel = channel;
         this.onExcess = onExcess;
         init(
@@ -79,10 +81,11 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
      * @param maxHead  most bytes of an answer's head
      * @param onExcess gets the target of a request whose answer was followed by more
      */
-    static void install(HttpConnection connection, int maxHead, Consumer<String> onExcess) {
+    static void install(HttpConnection connection, int maxHead, LargeHeadBudget budget, Consumer<String> onExcess) {
         Channel channel = ((ConnectionBase) connection).channel();
         if (channel.pipeline().get(NAME) != null) {
-            channel.pipeline().replace(NAME, NAME, new AppCodec(channel, maxHead, onExcess));
+            LargeHeadGate gate = new LargeHeadGate(channel, budget);
+            channel.pipeline().addFirst(gate).replace(NAME, NAME, new AppCodec(channel, maxHead, gate, onExcess));
             // An app may answer and close before it has read everything: its answer is still to be read then.
             channel.config().setAutoClose(false);
         }
@@ -191,6 +194,9 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
             super.decode(context, in, out);
             if (readsHead) {
                 headBytes += unread - in.readableBytes();
+                if (out.isEmpty()) {
+                    gate.received(headBytes + in.readableBytes());
+                }
             }
             if (out.isEmpty()) {
                 return;
@@ -200,6 +206,7 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
                     out.clear();
                     return;
                 }
+                gate.completed(headBytes);
                 followed = out.size() > 1 || in.isReadable() && head.headers().contains(HttpHeaderNames.CONTENT_LENGTH);
             }
             if (response != null && out.get(out.size() - 1) instanceof LastHttpContent) {

@@ -1,11 +1,13 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.sidecar.http.Forwarding;
+import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -25,6 +27,7 @@ import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -43,6 +46,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     private static final Duration LONG_IDLE = Duration.ofSeconds(1);
 
     private static final String RETRY = "redtier.retry";
+    private static final String NO_MEMORY = "redtier.no-memory";
     private static final String CACHE_CONTROL = "redtier.cache-control";
 
     private final AppConnections connections;
@@ -79,6 +83,9 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             request.response().onSuccess(answer -> {
                 // Replaces the proxy's handler, which also resets a complete exchange.
                 clientRequest.response().exceptionHandler(failure -> AppCodec.abort(request));
+                if (codec == null && !tryReserveHead(answer)) {
+                    context.set(NO_MEMORY, answer);
+                }
                 hideCacheControl(context, answer.headers());
                 streaming.answered(context, answer, codec != null && codec.isFollowed());
             });
@@ -89,6 +96,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
                 codec.tellInterim(interim -> InterimResponses.send(clientRequest, interim));
             }
             streaming.begin(clientRequest, request);
+            Unanswered.markSent(context);
             HostAndPort host = clientRequest.authority();
             return Future.succeededFuture(host == null ? request : request.authority(host));
         });
@@ -126,14 +134,43 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         if (body != null && (clientRequest.version() == HttpVersion.HTTP_2 || RequestBody.isPossible(clientRequest))) {
             context.request().setBody(Body.body(new RequestBody(body.stream()), body.length()));
         }
-        return context.sendRequest().recover(failure -> {
+        return send(context).recover(failure -> {
             if (!wasClosed(failure) || !isRetryable(clientRequest)) {
                 return failed(clientRequest, failure);
             }
             context.set(RETRY, true);
             // Has been read to its end, which was its beginning.
             context.request().setBody(null);
-            return context.sendRequest().recover(again -> failed(clientRequest, again));
+            return send(context).recover(again -> failed(clientRequest, again));
+        });
+    }
+
+    /** An HTTP/2 connection cannot wait for memory as {@link LargeHeadGate} does, because all its streams would stall. */
+    private boolean tryReserveHead(HttpClientResponse answer) {
+        int size = 0;
+        for (Map.Entry<String, String> header : answer.headers()) {
+            size += header.getKey().length() + header.getValue().length();
+        }
+        int reserved = size;
+        if (reserved <= LargeHeadBudget.FREE_BYTES) {
+            return true;
+        }
+        if (!connections.largeHeads().tryReserve(reserved)) {
+            return false;
+        }
+        answer.end().onComplete(end -> connections.largeHeads().release(reserved));
+        return true;
+    }
+
+    private static Future<ProxyResponse> send(ProxyContext context) {
+        return context.sendRequest().compose(response -> {
+            HttpClientResponse shed = context.get(NO_MEMORY, HttpClientResponse.class);
+            if (shed == null) {
+                return Future.succeededFuture(response);
+            }
+            shed.headers().clear();
+            shed.exceptionHandler(reset -> {}).resume().request().reset();
+            return Future.failedFuture(UnreadableResponseException.ofMemory());
         });
     }
 

@@ -134,7 +134,9 @@ final class ResponseStreaming implements ProxyInterceptor {
         // The connection ends also where the app has ended too early, and an answer that has begun can't say so.
         return sent.future().onFailure(failure -> {
             AppCodec.abort(answer.request());
-            response.reset();
+            // A failed write may still be in Netty's encoder, which would release its buffers twice if it were
+            // reentered.
+            vertx.runOnContext(later -> response.reset());
         });
     }
 
