@@ -39,7 +39,8 @@ class SharedConnectionIT {
                     .setProtocolVersion(HttpVersion.HTTP_2)
                     .setHttp2ClearTextUpgrade(false)
                     .setInitialSettings(new Http2Settings().setInitialWindowSize(10)));
-            HttpClientResponse page = get(client.request(HttpMethod.GET, "/page").compose(request -> request.send().map(HttpClientResponse::pause)));
+            HttpClientResponse page = get(client.request(HttpMethod.GET, "/page")
+                    .compose(request -> request.send().map(HttpClientResponse::pause)));
             Future<HttpClientResponse> paid =
                     client.request(HttpMethod.POST, "/pay").compose(HttpClientRequest::send);
             HttpServerRequest waiting = payment.get(30, TimeUnit.SECONDS);
@@ -51,9 +52,8 @@ class SharedConnectionIT {
             waiting.response().setStatusCode(204).end();
 
             assertThat(get(paid).statusCode()).isEqualTo(204);
-            await("no request is open")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> world.management("/metrics").contains("redtier_sidecar_open_requests 0.0"));
+            await("no request is open").atMost(Duration.ofSeconds(30)).until(() -> world.management("/metrics")
+                    .contains("redtier_sidecar_open_requests 0.0"));
         } finally {
             get(vertx.close());
             world.close();
