@@ -1,5 +1,6 @@
 package io.redtier.kubectl.report;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
@@ -7,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Removes private data from a report: fields that are not known to be safe, known secrets, and text that looks like a
@@ -63,6 +65,9 @@ public final class Redaction {
     Redaction(Collection<String> known, Collection<JsonNode> resources) {
         this.quoted = ResourceFilter.secrets(resources).stream()
                 .filter(value -> value.length() >= SHORTEST_QUOTED)
+                .flatMap(value -> Stream.of(
+                        value, new String(JsonStringEncoder.getInstance().quoteAsString(value))))
+                .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
         this.known = known.stream()
