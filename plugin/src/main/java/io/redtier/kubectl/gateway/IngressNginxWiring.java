@@ -65,7 +65,8 @@ public final class IngressNginxWiring {
                 names.stream().map(name -> read(existing, name)).toList();
         List<JsonNode> known =
                 ingresses.stream().filter(ingress -> !ingress.isMissingNode()).toList();
-        known.forEach(IngressNginxWiring::requireFreeCheck);
+        known.forEach(this::requireFreeCheck);
+        known.forEach(IngressNginxWiring::requireUneditedLocations);
         known.forEach(ingress -> checkNeighbours(ingress, existing));
         IngressNginxController.check(policy, existing, usesGlobalLogin(ingresses), out);
         if (ingresses.stream().map(ingress -> patch(ingress, false)).distinct().count() > 1) {
@@ -103,10 +104,31 @@ public final class IngressNginxWiring {
                 .anyMatch(ingress -> !annotation(ingress, "enable-global-auth").equals("false"));
     }
 
-    private static void requireFreeCheck(JsonNode ingress) {
+    private String checkUrl() {
+        return "http://" + policy.http().fullyQualified() + NginxWiring.PATH;
+    }
+
+    /** A login can have the same path, so another address counts only together with the printed snippet. */
+    private boolean isCheck(String url, JsonNode ingress) {
+        return url.equals(checkUrl())
+                || (url.endsWith(NginxWiring.PATH)
+                        && annotation(ingress, LOCATION).contains("@redtier_rejected"));
+    }
+
+    private static void requireUneditedLocations(JsonNode ingress) {
+        String location = NginxSnippets.editedLocation(annotation(ingress, SERVER));
+        if (location != null) {
+            throw Refusal.because(
+                    "Ingress " + name(ingress) + " has your changes in the location " + location + " of its " + SERVER
+                            + ", which the patch would remove",
+                    "restore that location as it was printed, run the command again, and repeat your changes in the patch");
+        }
+    }
+
+    private void requireFreeCheck(JsonNode ingress) {
         String subject = "Ingress " + name(ingress);
         String url = annotation(ingress, "auth-url");
-        Optional<String> login = !url.isBlank() && !url.endsWith(NginxWiring.PATH)
+        Optional<String> login = !url.isBlank() && !isCheck(url, ingress)
                 ? Optional.of("auth-url")
                 : OF_A_LOGIN.stream()
                         .filter(key -> !annotation(ingress, key).isBlank())
@@ -222,7 +244,7 @@ public final class IngressNginxWiring {
                 : NginxSnippets.usersPartOfCheck(annotation(ingress, "auth-snippet"));
         Map<String, Object> annotations = map(
                 PREFIX + "auth-url",
-                "http://" + policy.http().fullyQualified() + NginxWiring.PATH,
+                checkUrl(),
                 PREFIX + "auth-response-headers",
                 GatewayPolicy.COUNTED,
                 PREFIX + "auth-snippet",
