@@ -4,11 +4,11 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>redtier-crds</artifactId>
   <name>Redtier API</name>
-  <description>The custom resources of redtier.io/v1alpha1</description>
+  <description>The custom resources of the API group redtier.io</description>
 
   <dependencies>
     <dependency>

@@ -1,11 +1,11 @@
 # The image of the operator. From the project's root:
 #
-#   docker build -f operator/Dockerfile -t redtier/operator:0.3.0-SNAPSHOT .
+#   docker build -f operator/Dockerfile -t redtier/operator:1.0.0-SNAPSHOT .
 #
 # ./redtier images builds all three, also where Docker Hub can't be reached.
 
-# Any Java from 17 on will do. 21 gets updates into 2029; later ones print warnings about what Netty does.
-ARG BASE=docker.io/library/eclipse-temurin:21-jre
+# The base needs Java 17 or later. The JDK only compiles the sources.
+ARG BASE=docker.io/library/eclipse-temurin:25-jre
 ARG JDK=docker.io/library/eclipse-temurin:21-jdk
 
 # Jars are the same for every processor: compiled once, on that of this machine.
@@ -22,7 +22,8 @@ EXPOSE 8080 8443
 # Any other user will do as well: nothing is written but to /tmp.
 USER 1001:0
 # Flags of a file give way to those in JAVA_TOOL_OPTIONS, and Java prints no line about them. The chart gives its own javaOptions.
-ENTRYPOINT ["java", "-XX:Flags=/deployments/jvm.flags", "-jar", "/deployments/quarkus-run.jar"]
+# Java 25 prints warnings about Netty without the two options before -jar, which Java 17 accepts too.
+ENTRYPOINT ["java", "-XX:Flags=/deployments/jvm.flags", "--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow", "-jar", "/deployments/quarkus-run.jar"]
 # Last, so that another version has the same layers.
 ARG BASE
 ARG VERSION=unreleased

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>redtier-operator</artifactId>
   <name>Redtier operator</name>
@@ -192,7 +192,7 @@
         <!-- Not on the class path: tests run what that module packages. -->
         <dependency>
           <groupId>io.redtier</groupId>
-          <artifactId>redtier-sidecar</artifactId>
+          <artifactId>redtier-sidecar-image</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
@@ -218,7 +218,7 @@
         <!-- Not on the class path: tests run what that module packages. -->
         <dependency>
           <groupId>io.redtier</groupId>
-          <artifactId>redtier-sidecar</artifactId>
+          <artifactId>redtier-sidecar-image</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>redtier-kubectl</artifactId>
   <name>Redtier plugin for kubectl</name>
@@ -25,25 +25,10 @@
       <artifactId>crd-generator-api-v2</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- For its rules alone, which tell what it does with a request; nothing here serves any. -->
     <dependency>
       <groupId>io.redtier</groupId>
-      <artifactId>redtier-sidecar</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-      <version>${re2j.version}</version>
+      <artifactId>redtier-http-rules</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -77,6 +62,20 @@
       <artifactId>redtier-testredis</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- Not on the class path: GatewayWiringIT starts the rate limit service that this module packages. -->
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-sidecar-image</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

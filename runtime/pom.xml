@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>redtier-runtime</artifactId>
   <name>Redtier runtime library</name>
@@ -13,7 +13,8 @@
   <properties>
     <!-- All other modules wait for these tests. -->
     <it.forks>5</it.forks>
-    <jackson3.version>3.1.8</jackson3.version>
+    <jackson3.version>3.1.10</jackson3.version>
+    <opentelemetry-agent.version>2.23.0</opentelemetry-agent.version>
   </properties>
 
   <dependencies>
@@ -38,6 +39,12 @@
     <dependency>
       <groupId>org.jboss.marshalling</groupId>
       <artifactId>jboss-marshalling-river</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Only for apps that trace with OpenTelemetry. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -89,6 +96,17 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry.javaagent</groupId>
+      <artifactId>opentelemetry-javaagent</artifactId>
+      <version>${opentelemetry-agent.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Payloads of Spring Boot 4 apps contain its trees. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -111,6 +129,13 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Marks the internal packages. Apps do not get this dependency. -->
+    <dependency>
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <version>${jetbrains-annotations.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -128,6 +153,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>${jar-plugin.version}</version>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.redtier.runtime</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
         <executions>
           <execution>
             <goals>

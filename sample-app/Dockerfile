@@ -1,11 +1,11 @@
 # The image of the sample shop. From the project's root:
 #
-#   docker build -f sample-app/Dockerfile -t redtier/sample-app:0.3.0-SNAPSHOT .
+#   docker build -f sample-app/Dockerfile -t redtier/sample-app:1.0.0-SNAPSHOT .
 #
 # ./redtier images builds all three, also where Docker Hub can't be reached.
 
-# Any Java from 17 on will do. 21 gets updates into 2029; later ones print warnings about what Netty does.
-ARG BASE=docker.io/library/eclipse-temurin:21-jre
+# The base needs Java 17 or later. The JDK only compiles the sources.
+ARG BASE=docker.io/library/eclipse-temurin:25-jre
 ARG JDK=docker.io/library/eclipse-temurin:21-jdk
 
 # Jars are the same for every processor: compiled once, on that of this machine.
@@ -23,7 +23,8 @@ ENV JAVA_TOOL_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOf
 EXPOSE 8080
 # Any other user will do as well: nothing is written but to /tmp.
 USER 1001:0
-ENTRYPOINT ["java", "-jar", "/deployments/quarkus-run.jar"]
+# Java 25 prints warnings about Netty without the two options before -jar, which Java 17 accepts too.
+ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow", "-jar", "/deployments/quarkus-run.jar"]
 # Last, so that another version has the same layers.
 ARG BASE
 ARG VERSION=unreleased

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>redtier-sidecar</artifactId>
   <name>Redtier sidecar</name>
@@ -17,18 +17,7 @@
     </dependency>
     <dependency>
       <groupId>io.redtier</groupId>
-      <artifactId>redtier-relay</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <!-- The image also holds these programs, which pods start as commands of sidecar.jar. -->
-    <dependency>
-      <groupId>io.redtier</groupId>
-      <artifactId>redtier-backup-tool</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.redtier</groupId>
-      <artifactId>redtier-redis-gateway</artifactId>
+      <artifactId>redtier-http-rules</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -46,22 +35,20 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-unix-common</artifactId>
     </dependency>
-    <!-- Matches the regular expressions of routes in linear time, with the syntax of Envoy and Traefik. -->
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-      <version>${re2j.version}</version>
-    </dependency>
     <!-- Reads and writes the messages of Envoy's rate limit protocol. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
-    <!-- Reads CDN-Cache-Control. -->
+    <!-- Tracing. These classes are loaded only if an OTEL_* variable enables it. -->
     <dependency>
-      <groupId>org.greenbytes.http</groupId>
-      <artifactId>structured-fields</artifactId>
-      <version>${structured-fields.version}</version>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-otlp</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <!-- Takes less of the event loop's time than Java's own transport, which is used where there is none for a machine. -->
     <dependency>
@@ -111,6 +98,13 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Decodes the exported spans. -->
+    <dependency>
+      <groupId>io.opentelemetry.proto</groupId>
+      <artifactId>opentelemetry-proto</artifactId>
+      <version>${opentelemetry-proto.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The official stubs of Envoy's rate limit protocol, which are too large for the image. -->
     <dependency>
       <groupId>io.envoyproxy.controlplane</groupId>
@@ -121,6 +115,12 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Holds the local API to docs/openapi.yaml. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -151,17 +151,8 @@
   </dependencies>
 
   <build>
-    <!-- java -jar target/sidecar.jar, with what it needs in target/lib, and for images jvm.options and native. -->
+    <!-- java -jar target/sidecar.jar [ratelimit], with its dependencies in target/lib. -->
     <finalName>sidecar</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>src/main/image</directory>
-        <targetPath>${project.build.directory}</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -190,21 +181,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <id>native</id>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <includeArtifactIds>netty-transport-native-epoll</includeArtifactIds>
-              <includes>**/*.so</includes>
-              <fileMappers>
-                <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-              </fileMappers>
-              <outputDirectory>${project.build.directory}/native</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -2,7 +2,7 @@
 # Vary headers, and ttl is the maximum time that a response is served.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment hello whose pods request the sidecar
 # (docs/sidecar.md).
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: hello

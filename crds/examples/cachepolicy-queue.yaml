@@ -1,7 +1,7 @@
 # Work queues. Failed jobs are retried, and after the last attempt they are kept as dead letters with their error. The
 # RedisCluster must use memory.policy noeviction and persistence.mode AppendOnly so that jobs are not lost.
 # Needs: namespace shop, RedisCluster ledger (rediscluster-persistent.yaml), Deployment mailer with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: mailer

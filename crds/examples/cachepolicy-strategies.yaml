@@ -1,6 +1,6 @@
 # Caching strategies, which differ in how they read from and write to the source.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment account with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: account

@@ -2,7 +2,7 @@
 # in batches of 100. The RedisCluster must use memory.policy noeviction and persistence.mode AppendOnly so that pending
 # changes are not lost.
 # Needs: namespace shop, RedisCluster ledger (rediscluster-persistent.yaml), Deployment statistics with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: views

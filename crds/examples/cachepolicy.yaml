@@ -1,6 +1,6 @@
 # Two caches for one workload. Their Redis keys look like storefront:products:{42}.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: storefront

@@ -3,7 +3,7 @@
 # Needs: namespace legacy, a Redis at redis.legacy.svc, Deployment billing with the library or a sidecar, and the password:
 #   kubectl create secret generic redis-login -n legacy --from-literal=password=<password>
 #   kubectl label secret redis-login -n legacy redtier.io/use=allowed
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: ExternalRedis
 metadata:
   name: legacy
@@ -13,7 +13,7 @@ spec:
   endpoints: [{host: redis.legacy.svc}]
   auth: {secretRef: {name: redis-login}}
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: billing

@@ -1,6 +1,6 @@
 # Rate limit algorithms and their typical uses.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: storefront-algorithms

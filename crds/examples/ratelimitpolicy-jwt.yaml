@@ -1,6 +1,6 @@
 # Limits by verified identity: each user by the token's subject, and partners by a hashed API key.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: storefront-identity

@@ -2,7 +2,7 @@
 # an ingress, add the ingress network to the annotation redtier.io/trusted-proxies. Otherwise all clients appear with
 # the address of the ingress.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: storefront-networks

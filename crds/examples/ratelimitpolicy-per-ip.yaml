@@ -3,7 +3,7 @@
 # network to the annotation redtier.io/trusted-proxies on the pod template, or to injection.trustedProxies in the
 # operator's chart.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: storefront-per-ip

@@ -1,6 +1,6 @@
 # Allows 100 requests per minute for each user, with bursts of up to 20.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: storefront-per-user

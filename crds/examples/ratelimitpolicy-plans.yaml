@@ -1,6 +1,6 @@
 # An API with a free and a paid plan: a monthly quota, a limit on parallel requests, and a budget of tokens.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: api-plans

@@ -1,7 +1,7 @@
 # A policy for a custom workload kind, such as an Argo Rollout. Its pods are selected by label.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Rollout checkout with pods that have the label app:
 # checkout.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: checkout-rollout

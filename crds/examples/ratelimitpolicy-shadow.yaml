@@ -1,6 +1,6 @@
 # Tests a limit in Shadow mode. The limit counts and reports the requests that it would reject, but allows them.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: storefront-trial

@@ -2,7 +2,7 @@
 # both, and how to restore.
 # Needs: RedisCluster shop (shop.yaml), and a PersistentVolumeClaim with the opt-in label:
 #   kubectl label pvc backups -n shop redtier.io/use=allowed
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisBackup
 metadata:
   name: before-the-sale

@@ -1,14 +1,14 @@
 # Shards the keys across three primaries, each with one replica, for more data or writes than one Redis node can handle.
 # Clients must support Redis Cluster. Recovers from the loss of any Redis node within seconds.
 # Needs: namespace shop, a default StorageClass, 12Gi of memory.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: catalog
   namespace: shop
 spec:
   mode: Cluster
-  version: "8.2"
+  version: "8.8"
   shards: 3 # can be changed at any time; slots and their keys are migrated online
   replicas: 1
   cluster:

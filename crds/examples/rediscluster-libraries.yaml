@@ -5,14 +5,14 @@
 #   kubectl create secret generic celery-redis -n shop --from-literal=password=<password>
 #   kubectl create secret generic redisson-redis -n shop --from-literal=password=<password>
 #   kubectl label secret bullmq-redis celery-redis redisson-redis -n shop redtier.io/use=allowed
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: jobs
   namespace: shop
 spec:
   mode: Sentinel
-  version: "8.2"
+  version: "8.8"
   replicas: 2
   memory:
     maxMemory: 256Mi

@@ -1,14 +1,14 @@
 # Pod customization for OpenShift and other clusters with pod requirements; see docs/rediscluster.md. The commented-out
 # fields refer to objects that must already exist and have the opt-in label.
 # Needs: namespace shop, and for userId a Kubernetes cluster that assigns user IDs to pods.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: sessions
   namespace: shop
 spec:
   mode: Standalone
-  version: "8.2"
+  version: "8.8"
   memory:
     maxMemory: 256Mi
   podTemplate:

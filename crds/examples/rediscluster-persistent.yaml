@@ -1,14 +1,15 @@
-# Stores data on disk, runs its pods on different Kubernetes nodes and uses a custom image. It never evicts keys, so it
+# Stores data on disk, runs its pods on different Kubernetes nodes and uses Valkey. It never evicts keys, so it
 # is suitable for locks and queues. The commented-out fields refer to objects that must already exist.
 # Needs: namespace shop, a default StorageClass, three Kubernetes nodes.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: ledger
   namespace: shop
 spec:
   mode: Sentinel
-  image: docker.io/valkey/valkey:8.0 # or from a private registry: registry.example.com/valkey/valkey:8.0.1
+  server: Valkey
+  version: "9.1" # or, instead of server and version, a custom image: registry.example.com/valkey:9.1.2
   replicas: 2
   memory:
     maxMemory: 1Gi

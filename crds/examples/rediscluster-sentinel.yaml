@@ -2,14 +2,14 @@
 # seconds. Evicts the least recently used keys when memory is full, which suits caches and rate limits. Locks require
 # noeviction; see shop.yaml.
 # Needs: namespace shop, 6Gi of memory.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: cache
   namespace: shop
 spec:
   mode: Sentinel
-  version: "8.2"
+  version: "8.8"
   replicas: 2
   sentinel:
     replicas: 3

@@ -1,14 +1,14 @@
 # One RedisCluster shared by many teams. Policies in every namespace with the label redtier.io/tier: shared can use it.
 # Needs: namespaces platform and trading, the latter with the label redtier.io/tier: shared, Deployment quotes with the library,
 # 15Gi of memory.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: shared
   namespace: platform
 spec:
   mode: Sentinel
-  version: "8.2"
+  version: "8.8"
   replicas: 2
   memory:
     maxMemory: 4Gi
@@ -20,7 +20,7 @@ spec:
           redtier.io/tier: shared
 ---
 # A policy in such a namespace references the RedisCluster by name and namespace.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: quotes

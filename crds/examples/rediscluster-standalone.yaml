@@ -1,12 +1,12 @@
 # A single Redis node without failover, for development or for data that you can afford to lose.
 # Needs: namespace dev.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: scratch
   namespace: dev
 spec:
   mode: Standalone
-  version: "8.2"
+  version: "8.8"
   memory:
     maxMemory: 256Mi

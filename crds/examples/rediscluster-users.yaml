@@ -4,14 +4,14 @@
 #   kubectl create secret generic reports-redis -n shop --from-literal=password=<password>
 #   kubectl create secret generic importer-redis -n shop --from-literal=password=<password>
 #   kubectl label secret reports-redis importer-redis -n shop redtier.io/use=allowed
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: orders
   namespace: shop
 spec:
   mode: Sentinel
-  version: "8.2"
+  version: "8.8"
   replicas: 2
   memory:
     maxMemory: 256Mi

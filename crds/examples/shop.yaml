@@ -1,19 +1,19 @@
 # A complete example, as in the demo: a RedisCluster, and a cache, a lock and a rate limit for one workload.
 # Needs: namespace shop, Deployment catalog with the library.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: shop
   namespace: shop
 spec:
   mode: Sentinel
-  version: "8.2"
+  version: "8.8"
   replicas: 2
   memory:
     maxMemory: 64Mi
     policy: noeviction   # required by the payment lock below, which must not be evicted while it is held
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: catalog
@@ -27,7 +27,7 @@ spec:
   locks:
     payment: {lease: 10s}
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: catalog-limits

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>redtier-benchmarks</artifactId>
@@ -17,7 +17,7 @@
     <glide.version>2.3.1</glide.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lettuce.version>7.8.0.RELEASE</lettuce.version>
-    <netty.version>4.2.16.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
   </properties>
 
   <dependencyManagement>
@@ -89,6 +89,10 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>

@@ -15,6 +15,10 @@ imagePullSecrets: []
 # install the CRDs.
 watchNamespaces: []
 
+# The DNS domain of the Kubernetes cluster, for certificates and printed gateway configuration. By default the operator
+# detects the domain from the DNS search domains of its pod.
+clusterDomain: ""
+
 # The addresses that the operator, its relays and its backup Jobs may connect to when a user has named them, as in an
 # ExternalRedis or an S3 endpoint. The most specific CIDR block decides. Link-local addresses are denied by default.
 # See docs/security.md.
@@ -71,14 +75,20 @@ injection:
   # Applied only if the app's container also has a CPU limit, because a ResourceQuota can require a limit on every
   # container.
   cpuLimit: "1"
-  # The TLS certificate of the webhook. By default the chart generates a certificate that is valid for ten years and
-  # keeps it on upgrades. Tools that render the chart without cluster access (Argo CD, helm template) would generate a
-  # new certificate each time. With these tools, set secretName to a Secret of type kubernetes.io/tls that is valid for
-  # redtier-operator.<namespace>.svc. Also set caBundle to the Base64-encoded CA certificate, or use webhookAnnotations
-  # to let cert-manager inject the CA.
-  # A renewed certificate takes a minute or more to reach the pods. If the CA changes, caBundle must contain both CAs
-  # until then.
+  # The TLS certificate of the webhook.
   certificate:
+    # Who creates the certificate, unless secretName is set.
+    #   Operator: the operator creates and renews it, and may patch its own webhook configuration for that purpose.
+    #   Helm: the chart generates one for ten years. Tools that render the chart without cluster access, such as
+    #     Argo CD, would generate a new one each time.
+    # Default: Operator; but Helm with watchNamespaces, and while a certificate from the chart exists.
+    # Pods may start without a sidecar during an upgrade that changes the certificate's source. To change from Operator
+    # to another source, Helm 4 needs --force-conflicts.
+    managedBy: ""
+    # A user-provided Secret of type kubernetes.io/tls that is valid for redtier-operator.<namespace>.svc. Also set
+    # caBundle to the Base64-encoded CA certificate, or use webhookAnnotations to let cert-manager inject the CA.
+    # A renewed certificate takes a minute or more to reach the pods. If the CA changes, caBundle must contain both CAs
+    # until then.
     secretName: ""
     caBundle: ""
     # Annotations of the webhook configuration, such as {cert-manager.io/inject-ca-from: redtier-system/webhook}.
@@ -94,6 +104,18 @@ injection:
   # Their NO_PROXY: the domains and networks that are reached directly, such as "corp.example.com,10.0.0.0/8".
   noProxy: ""
 
+# Tracing of injected sidecars and rate limit services; see docs/tracing.md. A sidecar gets a change when its pod is
+# recreated.
+tracing:
+  # The OTLP endpoint of a collector, such as http://collector.observability.svc:4318. If it is empty, tracing is off.
+  endpoint: ""
+  # http/protobuf or grpc.
+  protocol: http/protobuf
+  # The share of new traces that are sampled, from 0 to 1. A request with a traceparent keeps its caller's decision.
+  sampleRatio: 1
+  # A Secret in each pod's namespace whose key "headers" holds the exporter's headers, such as api-key=secret.
+  headersSecret: ""
+
 # Runs the operator pods on the host network, for clusters whose API server cannot reach the webhook at a pod address,
 # such as EKS with an overlay network plugin; see docs/platforms.md.
 hostNetwork:
@@ -106,6 +128,8 @@ hostNetwork:
 
 # Image repository for RedisClusters that set spec.version. They run the image <redisImageRepository>:<version>.
 redisImageRepository: docker.io/library/redis
+# Image repository for RedisClusters that set spec.server: Valkey.
+valkeyImageRepository: docker.io/valkey/valkey
 # Default redis_exporter image for RedisClusters whose spec.exporter sets no image.
 exporterImage: docker.io/oliver006/redis_exporter:v1.89.0
 # Image pull Secrets for the Redis and exporter images, such as [{name: registry}]. They must exist in every namespace

@@ -104,6 +104,9 @@ adminNetworks: []
 # Basic).
 adminSecretName: ""
 
+# Runs the pods as user 1001. Set it to false on OpenShift, which assigns the user ID.
+fixedUser: true
+
 resources:
   requests: {cpu: 250m, memory: 384Mi}
   limits: {memory: 512Mi}

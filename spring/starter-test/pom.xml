@@ -4,12 +4,17 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>redtier-spring-boot-starter-test</artifactId>
   <name>Redtier Spring Boot test starter</name>
   <description>Tests of Spring Boot applications with Redtier, without a Redis server</description>
+
+  <properties>
+    <!-- These tests do not wait, so a second JVM would only repeat the start of Spring. -->
+    <it.forks>1</it.forks>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -136,6 +141,28 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Its presence changes how Reactor treats thread-locals. -->
+        <exclusion>
+          <groupId>io.micrometer</groupId>
+          <artifactId>context-propagation</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-otel</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <scope>test</scope>
@@ -159,6 +186,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>${jar-plugin.version}</version>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.redtier.spring.test</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -185,21 +224,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>release</id>
-      <build>
-        <resources>
-          <resource>
-            <directory>${project.basedir}/../..</directory>
-            <includes>
-              <include>LICENSE</include>
-            </includes>
-            <targetPath>META-INF</targetPath>
-          </resource>
-        </resources>
-      </build>
-    </profile>
-  </profiles>
 </project>

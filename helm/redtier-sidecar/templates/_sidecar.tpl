@@ -10,30 +10,58 @@
 {{- end }}
 
 {{/* For the initContainers of the pod. Takes the `port` on which the app listens, and if need be: `portName`, which the
-     Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`. */}}
+     Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`.
+     For the local API, see docs/local-api.md: `api`; `jobQueues`, a list, which needs `jobToken` and `quietToken`;
+     `jobPort`; `jobPathPrefix`. With `api` or `jobQueues`, `port` may be left out. */}}
 {{- define "redtier-sidecar.container" -}}
+{{- $api := or .api .jobQueues -}}
+{{- $proxy := or .port (not $api) -}}
 - name: redtier
-  image: {{ .image | default "docker.io/redtier/sidecar:0.3.0-SNAPSHOT" }}
+  image: {{ .image | default "docker.io/redtier/sidecar:1.0.0-SNAPSHOT" }}
   restartPolicy: Always
   env:
+    {{- if $proxy }}
     - {name: REDTIER_LISTEN_PORT, value: "15080"}
     - {name: REDTIER_APP_PORT, value: {{ required "redtier-sidecar.container: port is missing; set it to the port that the app listens on" .port | toString | quote }}}
+    {{- end }}
     - {name: REDTIER_MANAGEMENT_PORT, value: "15901"}
     {{- with .quietToken }}
     - {name: REDTIER_QUIET_TOKEN, value: {{ . | quote }}}
+    {{- end }}
+    {{- if $api }}
+    - {name: REDTIER_API_PORT, value: "15902"}
+    {{- end }}
+    {{- if .jobQueues }}
+    - {name: REDTIER_JOB_QUEUES, value: {{ join "," .jobQueues | quote }}}
+    {{- if or .jobPort (not .port) }}
+    - {name: REDTIER_JOB_PORT, value: {{ required "redtier-sidecar.container: jobPort is missing; set it to the port on which the app receives jobs" .jobPort | toString | quote }}}
+    {{- end }}
+    {{- with .jobPathPrefix }}
+    - {name: REDTIER_JOB_PATH_PREFIX, value: {{ . | quote }}}
+    {{- end }}
+    - {name: REDTIER_JOB_TOKEN, value: {{ required "redtier-sidecar.container: jobToken is missing; set it to a random string of at least 16 characters" .jobToken | quote }}}
     {{- end }}
     {{- with .env }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
   ports:
+    {{- if $proxy }}
     - {name: {{ .portName | default "http" }}, containerPort: 15080, protocol: TCP}
+    {{- end }}
     - {name: redtier-metrics, containerPort: 15901, protocol: TCP}
+  {{- if .jobQueues }}
+  lifecycle:
+    preStop: {httpGet: {path: "/health/quiet?longest=0s&exit=true", port: 15901, httpHeaders: [{name: Authorization, value: {{ required "redtier-sidecar.container: quietToken is missing, so other pods could stop the delivery of jobs; set it to a random string" .quietToken | printf "Bearer %s" | quote }}}]}}
+  {{- end }}
   startupProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 60}
   readinessProbe: {httpGet: {path: /health/ready, port: 15901}, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 1}
   resources: {{ .resources | default (dict "requests" (dict "cpu" "50m" "memory" "96Mi") "limits" (dict "memory" "192Mi")) | toJson }}
   securityContext:
     runAsNonRoot: true
+    {{- /* With `fixedUser` false, the cluster assigns the user ID, as OpenShift requires. */}}
+    {{- if ne (toString .fixedUser) "false" }}
     runAsUser: 1001
+    {{- end }}
     readOnlyRootFilesystem: true
     allowPrivilegeEscalation: false
     capabilities: {drop: [ALL]}
@@ -48,4 +76,12 @@
 {{- define "redtier-sidecar.preStop" -}}
 {{- $token := "" }}{{ if kindIs "map" . }}{{ $token = .quietToken }}{{ end -}}
 {httpGet: {path: "/health/quiet?longest=15s", port: 15901{{ with $token }}, httpHeaders: [{name: Authorization, value: {{ printf "Bearer %s" . | quote }}}]{{ end }}}}
+{{- end }}
+
+{{/* For the env of the app's container, if the sidecar serves the local API. Takes the `jobToken` that the sidecar has. */}}
+{{- define "redtier-sidecar.env" -}}
+- {name: REDTIER_API_URL, value: "http://127.0.0.1:15902"}
+{{- with .jobToken }}
+- {name: REDTIER_JOB_TOKEN, value: {{ . | quote }}}
+{{- end }}
 {{- end }}

@@ -6,6 +6,19 @@
 {{- .Values.injection.certificate.secretName | default (printf "%s-webhook" (include "redtier.name" .)) }}
 {{- end }}
 
+{{/* Who provides the webhook's certificate: User, Helm or Operator; empty without a webhook. A certificate that the chart has
+     generated stays, so that old and new pods are both trusted during an upgrade. With watchNamespaces, the operator gets no
+     cluster-wide permission unless the values ask for it. */}}
+{{- define "redtier.certificateManager" -}}
+{{- if .Values.injection.enabled }}
+{{- if .Values.injection.certificate.secretName }}User
+{{- else if .Values.injection.certificate.managedBy }}{{ .Values.injection.certificate.managedBy }}
+{{- else if or .Values.watchNamespaces (lookup "v1" "Secret" .Release.Namespace (include "redtier.webhookSecret" .)) }}Helm
+{{- else }}Operator
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- define "redtier.selectorLabels" -}}
 app.kubernetes.io/name: redtier
 app.kubernetes.io/component: operator
@@ -69,6 +82,8 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
   value: {{ .Values.logLevel | quote }}
 - name: REDTIER_REDISCLUSTER_IMAGE_REPOSITORY
   value: {{ .Values.redisImageRepository | quote }}
+- name: REDTIER_REDISCLUSTER_VALKEY_IMAGE_REPOSITORY
+  value: {{ .Values.valkeyImageRepository | default "docker.io/valkey/valkey" | quote }}
 - name: REDTIER_REDISCLUSTER_EXPORTER_IMAGE
   value: {{ .Values.exporterImage | default "docker.io/oliver006/redis_exporter:v1.89.0" | quote }}
 {{- if (.Values.hostNetwork | default dict).enabled }}
@@ -89,6 +104,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 - name: REDTIER_EGRESS
   value: {{ join "," . | quote }}
 {{- end }}
+{{- with .Values.clusterDomain }}
+- name: REDTIER_CLUSTER_DOMAIN
+  value: {{ . | quote }}
+{{- end }}
 {{- with .Values.redisImagePullSecrets }}
 - name: REDTIER_REDISCLUSTER_IMAGE_PULL_SECRETS
   value: {{ include "redtier.names" . | quote }}
@@ -104,6 +123,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- if .Values.injection.enabled }}
 - name: REDTIER_INJECTION_WEBHOOK_PORT
   value: {{ include "redtier.webhookPort" . | quote }}
+{{- if eq (include "redtier.certificateManager" .) "Operator" }}
+- name: REDTIER_INJECTION_WEBHOOK_CERTIFICATE_NAMESPACE
+  valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+{{- end }}
 - name: REDTIER_INJECTION_EVICT_WITHOUT_SIDECAR
   value: {{ .Values.injection.evictWithoutSidecar | default false | quote }}
 {{- end }}
@@ -128,6 +151,20 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
   value: {{ join "," .Values.injection.trustedProxies | default "none" | quote }}
 - name: REDTIER_INJECTION_LOG_FORMAT
   value: {{ .Values.injection.logFormat | default "Text" }}
+{{- with .Values.tracing }}
+{{- if .endpoint }}
+- name: REDTIER_INJECTION_TRACING_ENDPOINT
+  value: {{ .endpoint | quote }}
+- name: REDTIER_INJECTION_TRACING_PROTOCOL
+  value: {{ .protocol | default "http/protobuf" | quote }}
+- name: REDTIER_INJECTION_TRACING_SAMPLE_RATIO
+  value: {{ ternary .sampleRatio 1 (hasKey . "sampleRatio") | quote }}
+{{- with .headersSecret }}
+- name: REDTIER_INJECTION_TRACING_HEADERS_SECRET
+  value: {{ . | quote }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- with .Values.injection.httpsProxy }}
 - name: REDTIER_INJECTION_HTTPS_PROXY
   value: {{ . | quote }}

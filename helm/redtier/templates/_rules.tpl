@@ -69,7 +69,7 @@ rules:
   # Admission requires delete for changing the owner of a restored Certificate.
   - apiGroups: [cert-manager.io]
     resources: [certificates]
-    verbs: [create, patch, delete]
+    verbs: [get, create, patch, delete]
   # The gateway for Redis clients outside Kubernetes, and the rate limit service.
   - apiGroups: [apps]
     resources: [deployments]

@@ -1,4 +1,5 @@
 {{- $host := .Values.hostNetwork | default dict }}
+{{- $mountsCertificate := has (include "redtier.certificateManager" .) (list "User" "Helm") }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -53,6 +54,9 @@ spec:
           {{- end }}
           command:
             - java
+            {{- /* Java 25 prints warnings about Netty without these options, which Java 17 accepts too. */}}
+            - --enable-native-access=ALL-UNNAMED
+            - -Dsun.misc.unsafe.memory.access=allow
             {{- with include "redtier.javaArguments" . | fromYamlArray }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -97,13 +101,13 @@ spec:
           {{- end }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
-            {{- if .Values.injection.enabled }}
+            {{- if $mountsCertificate }}
             - {name: webhook, mountPath: /etc/redtier/webhook, readOnly: true}
             {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
-        {{- if .Values.injection.enabled }}
+        {{- if $mountsCertificate }}
         - name: webhook
           secret: {secretName: {{ include "redtier.webhookSecret" . | quote }}}
         {{- end }}

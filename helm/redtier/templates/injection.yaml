@@ -4,7 +4,12 @@
 {{- $secret := include "redtier.webhookSecret" . }}
 {{- $given := .Values.injection.certificate }}
 {{- $caBundle := $given.caBundle }}
-{{- if not $given.secretName }}
+{{- $annotations := dict "admissions.enforcer/disabled" "true" }}
+{{- $manager := include "redtier.certificateManager" . }}
+{{- if eq $manager "Operator" }}
+{{- $caBundle = "" }}
+{{- $_ := set $annotations "redtier.io/inject-ca" "true" }}
+{{- else if eq $manager "Helm" }}
 {{- $made := lookup "v1" "Secret" .Release.Namespace $secret }}
 {{- $certificate := dict }}
 {{- if and $made (hasKey (default dict $made.data) "ca.crt") }}
@@ -15,7 +20,7 @@
 {{- $signed := genSignedCertWithKey $host nil (list $host) 3650 $ca (genPrivateKey "ecdsa") }}
 {{- $certificate = dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $signed.Cert) "tls.key" (b64enc $signed.Key) }}
 {{- end }}
-# Made once, for ten years; an upgrade keeps it. Delete it before an upgrade to have a new one.
+# Made once, for ten years; an upgrade keeps it. Delete it before an upgrade to replace it.
 apiVersion: v1
 kind: Secret
 type: kubernetes.io/tls
@@ -34,8 +39,8 @@ kind: MutatingWebhookConfiguration
 metadata:
   name: {{ $name }}
   labels: {{- include "redtier.labels" . | nindent 4 }}
-  {{- /* Without this annotation AKS rewrites the namespaceSelectors, and the next server-side apply conflicts. */}}
-  annotations: {{- merge (dict) (default dict $given.webhookAnnotations) (dict "admissions.enforcer/disabled" "true") | toYaml | nindent 4 }}
+  {{- /* Without admissions.enforcer/disabled, AKS rewrites the namespaceSelectors, and the next server-side apply conflicts. */}}
+  annotations: {{- merge (dict) (default dict $given.webhookAnnotations) $annotations | toYaml | nindent 4 }}
 webhooks:
   {{- $unhindered := list "kube-system" .Release.Namespace | uniq | toJson }}
   {{- range list

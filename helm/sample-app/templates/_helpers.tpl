@@ -21,7 +21,9 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{- define "shop.podSecurityContext" -}}
 runAsNonRoot: true
+{{- if ne (toString .Values.fixedUser) "false" }}
 runAsUser: 1001
+{{- end }}
 seccompProfile: {type: RuntimeDefault}
 {{- end }}
 

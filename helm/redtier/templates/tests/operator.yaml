@@ -31,8 +31,8 @@ spec:
   {{- end }}
   containers:
     - name: test
-      {{- /* Valkey has no version 8.2. */}}
-      image: {{ printf "%s:%s" .Values.redisImageRepository (ternary "8.0" "8.2" (contains "valkey" .Values.redisImageRepository)) | quote }}
+      {{- /* Valkey has no version 8.8. */}}
+      image: {{ printf "%s:%s" .Values.redisImageRepository (ternary "9.1" "8.8" (contains "valkey" .Values.redisImageRepository)) | quote }}
       terminationMessagePolicy: FallbackToLogsOnError
       command:
         - /bin/sh

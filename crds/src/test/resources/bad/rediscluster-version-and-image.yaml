@@ -1,4 +1,4 @@
-# spec: Invalid value: set exactly one of version (for example "8.2", which runs the image redis:8.2) and image
+# spec: Invalid value: set exactly one of version (for example "8.8", which runs the image redis:8.8) and image
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -129,6 +129,16 @@ is_our_primary() {
     && cli "$1" 6379 INFO replication | grep -q '^role:master'
 }
 
+# Prints the bind directive. A dual-stack pod has a second address, to which Services of the other IP family route. The kubelet
+# lists that address in /etc/hosts under the same name as POD_IP. With the prefix "-", Redis skips an address that does not exist.
+bind_line() {
+  second=$(awk -v own="$POD_IP" '
+    $1 == own && name == "" { name = $2; next }
+    name != "" && $2 == name && ($1 ~ /:/) != (own ~ /:/) { printf " -%s", $1; exit }
+  ' "${REDTIER_HOSTS:-/etc/hosts}" 2>/dev/null) || second=
+  echo "bind ${REDTIER_BIND:-$POD_IP$second 127.0.0.1 -::1}"
+}
+
 # $1 as a quoted string of a Redis configuration file.
 quoted() {
   printf '"%s"' "$(printf '%s' "$1" | sed 's/[\\"]/\\&/g')"
@@ -143,11 +153,39 @@ await_first_aof() {
   done
 }
 
-# The lines of redis.conf for the modules of an image, such as JSON and search in redis:8. Its entrypoint, which these scripts take
-# the place of, loads them so; images without that folder have none.
+# The directories in which the images redis and valkey-bundle keep their modules. These scripts replace the entrypoints that load them.
+redis_modules=${REDTIER_MODULES:-/usr/local/lib/redis/modules}
+valkey_modules=${REDTIER_VALKEY_MODULES:-/usr/lib/valkey}
+
+# loadable FILE...: prints the files that Redis can load as modules.
+loadable() {
+  for module; do
+    if [ -f "$module" ] && [ -s "$module" ] && [ -r "$module" ] && [ -x "$module" ]; then echo "$module"; fi
+  done
+}
+
+# The lines of redis.conf for the modules of spec.modules, or else for all modules of the first directory that has any. A custom
+# image may have copied a module from one directory to the other, and Redis exits if it loads a module twice.
 module_lines() {
-  for module in "${REDTIER_MODULES:-/usr/local/lib/redis/modules}"/*.so; do
-    if [ -f "$module" ] && [ -s "$module" ] && [ -r "$module" ] && [ -x "$module" ]; then echo "loadmodule $module"; fi
+  if [ -z "${REDTIER_LOAD_MODULES:-}" ]; then
+    { loadable "$redis_modules"/*.so | grep . || loadable "$valkey_modules"/*.so; } | sed 's/^/loadmodule /'
+    return 0
+  fi
+  printf '%s' "$REDTIER_LOAD_MODULES" | while read -r name arguments; do
+    [ -n "$name" ] || continue
+    file=$(loadable "$redis_modules/$name.so")
+    printf 'loadmodule %s %s\n' "${file:-$valkey_modules/$name.so}" "$arguments"
+  done
+}
+
+# Exits if the image lacks a module of spec.modules. Redis would exit too, without naming the modules that the image has.
+require_modules() {
+  for wanted in $(printf '%s' "${REDTIER_LOAD_MODULES:-}" | sed 's/ .*//'); do
+    [ -z "$(loadable "$redis_modules/$wanted.so" "$valkey_modules/$wanted.so")" ] || continue
+    present=$(loadable "$redis_modules"/*.so "$valkey_modules"/*.so | sed 's|.*/||; s/[.]so$//' | xargs)
+    log "the image has no module $wanted (its modules: ${present:-none}); correct spec.modules of the RedisCluster" \
+      "$CLUSTER_NAME, or use an image with the executable file $redis_modules/$wanted.so"
+    exit 1
   done
 }
 

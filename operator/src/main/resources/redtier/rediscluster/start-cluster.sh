@@ -20,6 +20,7 @@ umask 077
 . "$config/start.env" # SHARDS, PEERS, GATE_SECONDS, PERSISTENT, MAXMEMORY_PERCENT
 . "$(dirname "$0")/volume.sh"
 . "$(dirname "$0")/damaged-files.sh"
+. "$(dirname "$0")/server-change.sh"
 . "$(dirname "$0")/snapshot.sh"
 . "$(dirname "$0")/placeholders.sh" # sets $nodes
 
@@ -162,7 +163,7 @@ configuration() {
   echo "port 6379" # unless the next file says otherwise
   echo "include $config/redis.conf"
   own_directives
-  echo "bind ${REDTIER_BIND:-$POD_IP 127.0.0.1 -::1}"
+  bind_line
   echo "dir $data"
   echo "$persistence"
   echo "cluster-announce-ip $POD_IP"
@@ -173,6 +174,7 @@ configuration() {
 
 mkdir -p "$run"
 rm -f "$run/silent-since" "$run/served" # of an earlier start; probes would take them for this one's
+require_same_product
 begin_with_backup
 if [ "$PERSISTENT" = yes ] && [ ! -s "$nodes" ] && { has_aof || [ -s "$snapshot" ]; }; then
   refuse_mode "Standalone or Sentinel"
@@ -180,7 +182,9 @@ fi
 served=no
 if ls "$data/$CLUSTER_UID".*.conf >/dev/null 2>&1; then served=yes; fi
 protect_earlier_data
+require_modules
 open_volume
+require_known_commands
 find_damage
 forget_addresses
 rm -f "$run/waiting" # of an earlier start; probes would take this node for alive for ever

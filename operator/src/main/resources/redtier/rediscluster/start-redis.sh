@@ -16,6 +16,7 @@ umask 077
 . "$config/start.env" # REPLICAS, SENTINELS, GATE_SECONDS, MAXMEMORY_PERCENT, FORMED, FOLLOWING
 . "$(dirname "$0")/volume.sh"
 . "$(dirname "$0")/damaged-files.sh"
+. "$(dirname "$0")/server-change.sh"
 . "$(dirname "$0")/snapshot.sh"
 . "$(dirname "$0")/start-fence.sh"
 . "$(dirname "$0")/empty-replica.sh"
@@ -61,6 +62,7 @@ leave_parking() {
 
 mkdir -p "$run"
 rm -f "$run/silent-since" "$run/served" "$run/fence.pid" # of an earlier start; probes would take them for this one's
+require_same_product
 begin_with_backup
 if [ -s "$data/nodes.conf" ]; then
   # One that serves already was opened by scripts that did not ask, and what it has written since is what counts.
@@ -68,7 +70,9 @@ if [ -s "$data/nodes.conf" ]; then
   mv "$data/nodes.conf" "$data/earlier-nodes.conf"
 fi
 served=$FORMED
+require_modules
 open_volume
+require_known_commands
 find_damage
 follow=""
 if [ "$REPLICAS" -gt 0 ] || [ "${FOLLOWING:-}" = yes ]; then
@@ -85,7 +89,7 @@ fi
   echo "port 6379" # unless the next file says otherwise
   echo "include $config/redis.conf"
   own_directives
-  echo "bind ${REDTIER_BIND:-$POD_IP 127.0.0.1 -::1}"
+  bind_line
   echo "dir $data"
   echo "replica-announce-ip $POD_IP"
   echo "$persistence"

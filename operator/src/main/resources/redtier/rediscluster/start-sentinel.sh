@@ -45,7 +45,7 @@ watch_lines() {
 
 mkdir -p "$run"
 rm -f "$run/silent-since" "$run/served" # of an earlier start; probes would take them for this one's
-bind="bind ${REDTIER_BIND:-$POD_IP 127.0.0.1 -::1}"
+bind=$(bind_line)
 announce="sentinel announce-ip $POD_IP"
 if [ -s "$conf" ]; then
   sed -e "s/^bind .*/$bind/" -e "s/^sentinel announce-ip .*/$announce/" "$conf" > "$conf.new"
@@ -58,6 +58,7 @@ else
   {
     echo "port 26379" # unless the next file says otherwise
     cat "$config/sentinel.conf"
+    printf '%s' "${REDTIER_TLS_DIRECTIVES:-}"
     echo "$bind"
     echo "dir $run"
     echo "$announce"

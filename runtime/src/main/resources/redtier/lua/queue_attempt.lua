@@ -1,12 +1,12 @@
 -- Stands before each script that begins attempts. Begins the next one of a job that the claim `token` has reserved.
 -- `silence` is the visibility timeout in ms, `most` the most attempts, `fresh` whether the job was reserved just now.
 -- Returns {attempt, how many attempts do not count, payload, 1 if it may be run or 0 if its last attempt has ended in
--- silence} | 0 it is not the caller's (any more)
+-- silence, the job's traceparent if it has one} | 0 it is not the caller's (any more)
 -- Safe to repeat: an attempt that this claim has begun is the same one again.
 local function queue_attempt(ready, leases, key, entry, token, now, silence, most, fresh)
   local lease = entry .. ' ' .. token
-  local payload, attempts, state, claim, spared =
-    unpack(redis.call('HMGET', key, 'payload', 'attempts', 'state', 'claim', 'spared'))
+  local payload, attempts, state, claim, spared, trace =
+    unpack(redis.call('HMGET', key, 'payload', 'attempts', 'state', 'claim', 'spared', 'trace'))
   local begun = false
   if not fresh then
     local reserved = redis.call('ZSCORE', leases, lease)
@@ -36,5 +36,5 @@ local function queue_attempt(ready, leases, key, entry, token, now, silence, mos
     -- For workers of the first format, who look for silence here.
     redis.call('XCLAIM', ready, 'workers', 'claims', 0, entry, 'JUSTID')
   end
-  return {attempts, spared, payload, 1}
+  return {attempts, spared, payload, 1, trace or nil}
 end

@@ -31,6 +31,9 @@ record BackupConfig(
 
     static final String VARIABLE = "REDTIER_BACKUP";
 
+    /** Replaces {@link #VARIABLE} if the configuration has a setting that versions before 1.0.0 must not ignore. */
+    private static final String VARIABLE_V2 = VARIABLE + "_V2";
+
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -45,6 +48,7 @@ record BackupConfig(
      *
      * @param folder null for a bucket
      * @param authority file with the authority of the storage's certificate; null for those of Java
+     * @param kmsKeyId the key with which the storage encrypts new files; null for the bucket's default
      */
     record Destination(
             String folder,
@@ -53,7 +57,8 @@ record BackupConfig(
             String endpoint,
             String region,
             boolean pathStyle,
-            String authority) {}
+            String authority,
+            String kmsKeyId) {}
 
     record Source(String pod, String host, int port) {}
 
@@ -69,7 +74,8 @@ record BackupConfig(
     /** @throws IllegalArgumentException with what is wrong */
     static BackupConfig from(Map<String, String> environment) {
         try {
-            return MAPPER.readValue(environment.getOrDefault(VARIABLE, ""), BackupConfig.class);
+            return MAPPER.readValue(
+                    environment.getOrDefault(VARIABLE_V2, environment.getOrDefault(VARIABLE, "")), BackupConfig.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     VARIABLE + " is set by the operator and cannot be parsed: " + e.getOriginalMessage(), e);

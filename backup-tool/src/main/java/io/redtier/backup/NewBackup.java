@@ -3,6 +3,7 @@ package io.redtier.backup;
 import io.redtier.backup.BackupConfig.Source;
 import io.redtier.backup.Manifest.Shard;
 import io.redtier.backup.SnapshotFile.Stored;
+import io.redtier.runtime.protocol.SlotRange;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +29,6 @@ final class NewBackup {
     private static final Logger LOG = LoggerFactory.getLogger(NewBackup.class);
     /** So many snapshots are taken at once. */
     private static final int AT_ONCE = 2;
-
-    private static final int SLOTS = 16_384;
 
     private static final Duration VERIFIER_PATIENCE = Duration.ofMinutes(5);
 
@@ -140,20 +138,13 @@ final class NewBackup {
         }
         int owned = all.stream()
                 .filter(Objects::nonNull)
-                .flatMap(ranges -> Stream.of(ranges.split(",", -1)))
-                .filter(range -> !range.isEmpty())
-                .mapToInt(NewBackup::size)
+                .mapToInt(ranges -> SlotRange.parseAll(ranges).cardinality())
                 .sum();
-        if (config.mode().equals("Cluster") && owned != SLOTS) {
-            throw new IOException("the shards own " + owned + " of " + SLOTS
+        if (config.mode().equals("Cluster") && owned != SlotRange.SLOTS) {
+            throw new IOException("the shards own " + owned + " of " + SlotRange.SLOTS
                     + " slots; the backup is retried when all slots are assigned");
         }
         return all;
-    }
-
-    private static int size(String range) {
-        String[] ends = range.split("-", -1);
-        return Integer.parseInt(ends[ends.length - 1]) - Integer.parseInt(ends[0]) + 1;
     }
 
     private SnapshotSource open(Source source) throws IOException {

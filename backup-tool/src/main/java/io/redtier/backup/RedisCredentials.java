@@ -5,12 +5,12 @@ import io.redtier.runtime.tls.PemContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * How the nodes of one RedisCluster know each other, from the files that their pods have, too.
@@ -33,14 +33,10 @@ record RedisCredentials(Path passwordFile, Optional<String> host, Path certifica
                 : Optional.empty();
     }
 
-    /** Opens a connection to a node. */
-    Socket connect(String address, int port) throws IOException {
-        Socket socket = new Socket(address, port);
-        if (host.isEmpty()) {
-            return socket;
-        }
-        return new NodeSocketFactory(() -> read("ca.crt"), this::identity, host.get())
-                .createSocket(socket, address, port, true);
+    /** Returns the TLS sockets for connections to Redis nodes; null without TLS. */
+    SSLSocketFactory tls() {
+        return host.map(name -> new NodeSocketFactory(() -> read("ca.crt"), this::identity, name))
+                .orElse(null);
     }
 
     /** Listens as a node does. */

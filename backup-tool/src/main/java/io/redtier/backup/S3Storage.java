@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
@@ -41,15 +43,13 @@ final class S3Storage implements BackupStorage {
     private final S3Client client;
     private final String bucket;
     private final String prefix;
+    private final String kmsKeyId;
 
-    private S3Storage(S3Client client, String bucket, String prefix) {
+    private S3Storage(S3Client client, String bucket, String prefix, String kmsKeyId) {
         this.client = client;
         this.bucket = bucket;
         this.prefix = prefix;
-    }
-
-    static S3Storage of(Destination destination) throws IOException {
-        return of(destination, AddressRule.DEFAULT);
+        this.kmsKeyId = kmsKeyId;
     }
 
     /** @param addresses applies to a custom endpoint, and not to the services that provide credentials */
@@ -73,7 +73,7 @@ final class S3Storage implements BackupStorage {
         }
         String prefix =
                 destination.prefix() == null || destination.prefix().isEmpty() ? "" : destination.prefix() + "/";
-        return new S3Storage(client.build(), destination.bucket(), prefix);
+        return new S3Storage(client.build(), destination.bucket(), prefix, destination.kmsKeyId());
     }
 
     private static String read(Path authority) throws IOException {
@@ -86,7 +86,7 @@ final class S3Storage implements BackupStorage {
 
     @Override
     public void write(String path, Content content) throws IOException {
-        try (S3Upload upload = new S3Upload(client, bucket, prefix + path)) {
+        try (S3Upload upload = new S3Upload(client, bucket, prefix + path, kmsKeyId)) {
             content.writeTo(upload);
             upload.complete();
         } catch (SdkException e) {
@@ -164,6 +164,13 @@ final class S3Storage implements BackupStorage {
         }
         if (e instanceof S3Exception refusal && refusal.awsErrorDetails() != null) {
             String code = refusal.awsErrorDetails().errorCode();
+            String reason = Objects.toString(refusal.awsErrorDetails().errorMessage(), "");
+            if ((code + reason).toLowerCase(Locale.ROOT).contains("kms")) {
+                return new StorageException(
+                        "the object store cannot use the KMS key for bucket " + bucket + " (" + code + ": " + reason
+                                + "); check s3.kmsKeyId, and allow kms:GenerateDataKey and kms:Decrypt on the key",
+                        e);
+            }
             boolean login = refusal.statusCode() == 401 || refusal.statusCode() == 403;
             return new StorageException(
                     "the object store denied access to bucket " + bucket + " (" + code + ")"

@@ -10,6 +10,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /**
@@ -24,15 +25,18 @@ final class S3Upload extends OutputStream {
     private final S3Client client;
     private final String bucket;
     private final String key;
+    private final String kmsKeyId;
     private final List<CompletedPart> parts = new ArrayList<>();
     private ByteArrayOutputStream part = new ByteArrayOutputStream();
     private String upload;
     private boolean done;
 
-    S3Upload(S3Client client, String bucket, String key) {
+    /** @param kmsKeyId the key for server-side encryption; null for the bucket's default */
+    S3Upload(S3Client client, String bucket, String key, String kmsKeyId) {
         this.client = client;
         this.bucket = bucket;
         this.key = key;
+        this.kmsKeyId = kmsKeyId;
     }
 
     @Override
@@ -55,8 +59,10 @@ final class S3Upload extends OutputStream {
 
     private void send() {
         if (upload == null) {
-            upload = client.createMultipartUpload(
-                            request -> request.bucket(bucket).key(key))
+            upload = client.createMultipartUpload(request -> request.bucket(bucket)
+                            .key(key)
+                            .serverSideEncryption(encryption())
+                            .ssekmsKeyId(kmsKeyId))
                     .uploadId();
         }
         int number = parts.size() + 1;
@@ -74,11 +80,15 @@ final class S3Upload extends OutputStream {
     }
 
     /** Makes the file appear. */
-    void complete() {
+    void complete() throws StorageException {
         if (upload == null) {
             byte[] content = part.toByteArray();
             client.putObject(
-                    request -> request.bucket(bucket).key(key).contentMD5(Md5Utils.md5AsBase64(content)),
+                    request -> request.bucket(bucket)
+                            .key(key)
+                            .serverSideEncryption(encryption())
+                            .ssekmsKeyId(kmsKeyId)
+                            .contentMD5(Md5Utils.md5AsBase64(content)),
                     RequestBody.fromBytes(content));
         } else {
             if (part.size() > 0) {
@@ -88,6 +98,24 @@ final class S3Upload extends OutputStream {
                     request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
         }
         done = true;
+        if (kmsKeyId != null) {
+            requireEncryption();
+        }
+    }
+
+    private ServerSideEncryption encryption() {
+        return kmsKeyId == null ? null : ServerSideEncryption.AWS_KMS;
+    }
+
+    /** Some S3-compatible services ignore the headers that request encryption. */
+    private void requireEncryption() throws StorageException {
+        if (client.headObject(request -> request.bucket(bucket).key(key)).serverSideEncryption() != encryption()) {
+            client.deleteObject(request -> request.bucket(bucket).key(key));
+            throw new StorageException(
+                    "the object store did not encrypt " + key + " in bucket " + bucket
+                            + " with a KMS key, so the file was deleted; use a store that supports SSE-KMS, or remove s3.kmsKeyId",
+                    null);
+        }
     }
 
     /** Without {@link #complete} the storage is told to forget what it has. */

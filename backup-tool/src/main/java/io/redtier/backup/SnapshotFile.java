@@ -1,6 +1,7 @@
 package io.redtier.backup;
 
 import io.redtier.backup.Manifest.Shard;
+import io.redtier.runtime.protocol.Sha256;
 import java.io.EOFException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
@@ -33,7 +33,7 @@ final class SnapshotFile {
     static Stored write(
             BackupStorage storage, String path, String name, String slots, long usedMemory, Snapshot snapshot)
             throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         RdbHeader header = new RdbHeader();
         long[] sizes = {0, 0};
         storage.write(path + "/" + name, out -> {
@@ -55,7 +55,7 @@ final class SnapshotFile {
      * damaged one for whole.
      */
     static void read(BackupStorage storage, String path, Shard shard, OutputStream to) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         byte[] buffer = new byte[BUFFER];
         int last = -1;
         long size = 0;
@@ -104,14 +104,6 @@ final class SnapshotFile {
 
         DamagedException(String why) {
             super("is corrupt: " + why);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

@@ -2,10 +2,9 @@ package io.redtier.backup;
 
 import io.redtier.backup.Manifest.Shard;
 import io.redtier.backup.SnapshotFile.DamagedException;
-import java.io.BufferedInputStream;
+import io.redtier.runtime.protocol.RespConnection;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -127,10 +126,10 @@ final class SnapshotServer implements AutoCloseable {
     private void serve(Socket client) {
         try (client) {
             client.setSoTimeout(SILENCE_MILLIS);
-            InputStream in = new BufferedInputStream(client.getInputStream());
             OutputStream out = new BufferedOutputStream(client.getOutputStream(), BUFFER);
+            RespConnection commands = new RespConnection(client, client.getInputStream(), out);
             Session session = new Session();
-            while (session.answer(RespLines.command(in), out)) {
+            while (session.answer(commands.readCommand(BUFFER), out)) {
                 out.flush();
             }
         } catch (IOException e) {

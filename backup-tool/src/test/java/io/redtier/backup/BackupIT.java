@@ -154,7 +154,8 @@ class BackupIT {
         assertThat(make(bucket, "shop/cache/one", List.of())).isEqualTo(1);
         assertThat(lastWords()).contains("there is no bucket no-such-bucket; create it");
 
-        Destination silent = new Destination(null, "backups", null, "http://127.0.0.1:1", "us-east-1", true, null);
+        Destination silent =
+                new Destination(null, "backups", null, "http://127.0.0.1:1", "us-east-1", true, null, null);
         assertThat(make(silent, "shop/cache/one", List.of())).isEqualTo(1);
         assertThat(lastWords()).contains("the object store cannot be used").contains("Connection refused");
 
@@ -217,7 +218,7 @@ class BackupIT {
     }
 
     private static Destination folder(Path path) {
-        return new Destination(path.toString(), null, null, null, null, false, null);
+        return new Destination(path.toString(), null, null, null, null, false, null, null);
     }
 
     private String lastWords() {

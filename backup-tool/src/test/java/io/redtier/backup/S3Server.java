@@ -118,7 +118,7 @@ final class S3Server implements AutoCloseable {
     }
 
     Destination destination(String bucket) {
-        return new Destination(null, bucket, "of/tests", endpoint(), "us-east-1", true, null);
+        return new Destination(null, bucket, "of/tests", endpoint(), "us-east-1", true, null, null);
     }
 
     @Override

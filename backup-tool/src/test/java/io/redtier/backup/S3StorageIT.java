@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -33,12 +34,14 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /** A bucket behind a certificate of its own authority, and logins that the cloud gives to a pod. */
 class S3StorageIT {
     private static final String ROLE = "redis-backups";
+    private static final String ENCRYPTION = "x-amz-server-side-encryption";
 
     @TempDir
     static Path directory;
@@ -81,9 +84,9 @@ class S3StorageIT {
 
     @Test
     void anAuthorityOfItsOwnIsTrustedAndOnlyWhereItIsGiven() throws IOException {
-        assertKeeps(S3Storage.of(secure(S3Server.authority(directory).toString())));
+        assertKeeps(S3Storage.of(secure(S3Server.authority(directory).toString()), AddressRule.DEFAULT));
 
-        assertThatThrownBy(() -> S3Storage.of(secure(null)).write("a/b", out -> out.write(1)))
+        assertThatThrownBy(() -> S3Storage.of(secure(null), AddressRule.DEFAULT).write("a/b", out -> out.write(1)))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("the certificate of the object store is not trusted")
                 .hasMessageContaining("s3.caSecretRef");
@@ -96,12 +99,12 @@ class S3StorageIT {
         assertThatThrownBy(() ->
                         S3Storage.of(bucket, AddressRule.parse("!127.0.0.1")).write("denied/file", out -> out.write(1)))
                 .hasMessageContaining("s3.endpoint: 127.0.0.1 is not an allowed address");
-        assertThat(S3Storage.of(bucket).list("denied", "")).isEmpty();
+        assertThat(S3Storage.of(bucket, AddressRule.DEFAULT).list("denied", "")).isEmpty();
     }
 
     @Test
     void selectsPlainRdbFilesInABucket() throws IOException {
-        RdbSelectionTest.assertSelections(S3Storage.of(server.destination(S3Server.BUCKET)));
+        RdbSelectionTest.assertSelections(S3Storage.of(server.destination(S3Server.BUCKET), AddressRule.DEFAULT));
     }
 
     /** As on a machine of Amazon's without {@code secretRef}: a server at a known address hands out a login. */
@@ -129,7 +132,7 @@ class S3StorageIT {
             set("aws.accessKeyId", null);
             set("aws.secretAccessKey", null);
 
-            assertKeeps(S3Storage.of(server.destination(S3Server.BUCKET)));
+            assertKeeps(S3Storage.of(server.destination(S3Server.BUCKET), AddressRule.DEFAULT));
             assertThat(asked).anyMatch(path -> path.endsWith(ROLE));
         } finally {
             metadata.stop(0);
@@ -152,8 +155,8 @@ class S3StorageIT {
         try (S3Client client = server.client()
                         .overrideConfiguration(config -> config.addExecutionInterceptor(recorder))
                         .build();
-                S3Upload large = new S3Upload(client, S3Server.BUCKET, "parts/large");
-                S3Upload small = new S3Upload(client, S3Server.BUCKET, "parts/small")) {
+                S3Upload large = new S3Upload(client, S3Server.BUCKET, "parts/large", null);
+                S3Upload small = new S3Upload(client, S3Server.BUCKET, "parts/small", null)) {
             for (int offset = 0; offset < content.length; offset += 999_983) {
                 large.write(content, offset, Math.min(999_983, content.length - offset));
             }
@@ -174,6 +177,60 @@ class S3StorageIT {
         }
     }
 
+    /** The S3 server has no KMS, so the interceptor answers as a server that encrypts what it was asked to. */
+    @Test
+    void requestsKmsEncryptionForSmallAndMultipartUploads() throws IOException {
+        Map<String, String> keys = new ConcurrentHashMap<>();
+        ExecutionInterceptor kms = new ExecutionInterceptor() {
+            @Override
+            public SdkHttpResponse modifyHttpResponse(
+                    Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
+                SdkHttpRequest request = context.httpRequest();
+                request.firstMatchingHeader(ENCRYPTION)
+                        .filter("aws:kms"::equals)
+                        .flatMap(kind -> request.firstMatchingHeader(ENCRYPTION + "-aws-kms-key-id"))
+                        .ifPresent(key -> keys.put(request.encodedPath(), key));
+                return keys.containsKey(request.encodedPath())
+                        ? context.httpResponse().toBuilder()
+                                .putHeader(ENCRYPTION, "aws:kms")
+                                .build()
+                        : context.httpResponse();
+            }
+        };
+        try (S3Client client = server.client()
+                .overrideConfiguration(config -> config.addExecutionInterceptor(kms))
+                .build()) {
+            for (int size : List.of(1, 16 << 20)) {
+                try (S3Upload upload = new S3Upload(client, S3Server.BUCKET, "kms/" + size, "alias/backups")) {
+                    upload.write(new byte[size]);
+                    upload.complete();
+                }
+            }
+        }
+
+        assertThat(keys.values()).containsExactly("alias/backups", "alias/backups");
+    }
+
+    @Test
+    void keepsNoFileThatTheServerDidNotEncrypt() throws IOException {
+        S3Storage storage = S3Storage.of(
+                new Destination(
+                        null,
+                        S3Server.BUCKET,
+                        null,
+                        server.secureEndpoint(),
+                        "us-east-1",
+                        true,
+                        S3Server.authority(directory).toString(),
+                        "alias/backups"),
+                AddressRule.DEFAULT);
+
+        assertThatThrownBy(() -> storage.write("plain/file", out -> out.write(1)))
+                .isInstanceOf(StorageException.class)
+                .hasMessageContaining("did not encrypt plain/file");
+        assertThat(storage.list("plain", "")).isEmpty();
+    }
+
     @Test
     void abortsOnlyTheOldUploadsOfOneDirectory() throws IOException {
         try (S3Client client = server.client().build()) {
@@ -181,7 +238,7 @@ class S3StorageIT {
                 client.createMultipartUpload(
                         upload -> upload.bucket(S3Server.BUCKET).key(key));
             }
-            S3Storage storage = S3Storage.of(server.destination(S3Server.BUCKET));
+            S3Storage storage = S3Storage.of(server.destination(S3Server.BUCKET), AddressRule.DEFAULT);
 
             storage.abortUploads("shop/cache", Instant.now().minus(1, ChronoUnit.HOURS));
             assertThat(client.listMultipartUploads(list -> list.bucket(S3Server.BUCKET))
@@ -206,7 +263,8 @@ class S3StorageIT {
     }
 
     private static Destination secure(String authority) {
-        return new Destination(null, S3Server.BUCKET, null, server.secureEndpoint(), "us-east-1", true, authority);
+        return new Destination(
+                null, S3Server.BUCKET, null, server.secureEndpoint(), "us-east-1", true, authority, null);
     }
 
     private static void assertKeeps(S3Storage storage) throws IOException {

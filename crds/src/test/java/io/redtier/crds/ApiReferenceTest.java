@@ -18,30 +18,31 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks docs/api-reference.md against the CRDs and the operator's source. {@code -Dcrds.update} rewrites the page. */
+/** Checks the API reference against the CRDs and the operator's source. {@code -Dcrds.update} rewrites the pages. */
 class ApiReferenceTest {
 
     private static final Path NAMES = ApiReference.PARTS.resolve("names.txt");
-    private static final Path OTHER_LITERALS = ApiReference.PARTS.resolve("other-literals.txt");
 
-    /** The form of condition types, reasons, labels and annotations. */
-    private static final String NAME = "((?:[A-Z][a-z]+)+|redtier\\.io/[a-z-]+)";
+    /** The form of labels and annotations. */
+    private static final String NAME = "(redtier\\.io/[a-z-]+)";
 
     @Test
-    void pageIsUpToDate(@TempDir Path scratch) throws IOException {
+    void pagesAreUpToDate(@TempDir Path scratch) throws IOException {
         Map<String, String> files = CrdFiles.generate(scratch);
         List<JsonNode> crds = new ArrayList<>();
         for (Class<?> type : CrdFiles.TYPES) {
             crds.add(Resources.YAML.readTree(files.get(HasMetadata.getFullResourceName(type) + "-v1.yml")));
         }
-        String page = ApiReference.page(crds);
-        if (System.getProperty("crds.update") != null) {
-            Files.writeString(ApiReference.PAGE, page);
-        }
+        for (Map.Entry<String, String> page : ApiReference.pages(crds).entrySet()) {
+            Path file = ApiReference.DOCS.resolve(page.getKey());
+            if (System.getProperty("crds.update") != null) {
+                Files.writeString(file, page.getValue());
+            }
 
-        assertThat(Files.readString(ApiReference.PAGE).equals(page))
-                .as("docs/api-reference.md is stale; update it with ./redtier crds")
-                .isTrue();
+            assertThat(Files.exists(file) && Files.readString(file).equals(page.getValue()))
+                    .as("docs/%s is stale; update it with ./redtier crds", page.getKey())
+                    .isTrue();
+        }
     }
 
     @Test
@@ -64,30 +65,26 @@ class ApiReferenceTest {
                                     tags: {type: array, maxItems: 3, items: {type: string, enum: [A, B]}}
                 """);
 
-        assertThat(ApiReference.section(crd).lines())
+        assertThat(ApiReference.page(crd).lines())
                 .contains(
+                        "### spec.parts",
                         "| `spec.parts.<name>.size` | integer | `2` | required; max 10 | a\\|\\<b>. |",
                         "| `spec.parts.<name>.tags` | list of string |  | max items 3; each: one of `A`, `B` |  |",
                         "| `spec.parts.<name>.size` | too large |");
     }
 
-    /** Reasons are string literals throughout the operator, so every literal in the form of a name is accounted for. */
     @Test
-    void describesExactlyTheNamesThatTheOperatorUses() throws IOException {
+    void describesExactlyTheLabelsAndAnnotationsThatTheOperatorUses() throws IOException {
         Set<String> used = find("\"" + NAME + "\"", read("../operator/src/main/java"));
         used.addAll(find("'(redtier\\.io/[a-z-]+)'", read("../helm/redtier/templates")));
-        String headingsAndFirstCells = Files.readAllLines(NAMES).stream()
-                .filter(line -> line.startsWith("#") || line.startsWith("| "))
+        String firstCells = Files.readAllLines(NAMES).stream()
+                .filter(line -> line.startsWith("| "))
                 .map(line -> line.replaceFirst(" \\|.*", ""))
                 .collect(Collectors.joining("\n"));
-        Set<String> described = find("`(?:<Kind>)?" + NAME + "`", headingsAndFirstCells);
-        Set<String> others = find("(?m)^" + NAME + "$", Files.readString(OTHER_LITERALS));
+        Set<String> described = find("`" + NAME + "`", firstCells);
 
-        assertThat(used.stream().filter(name -> !described.contains(name) && !others.contains(name)))
-                .as(
-                        "describe new conditions, reasons, labels and annotations in crds/%s and run ./redtier crds;"
-                                + " add any other literal to crds/%s",
-                        NAMES, OTHER_LITERALS)
+        assertThat(used.stream().filter(name -> !described.contains(name)))
+                .as("describe new labels and annotations in crds/%s and run ./redtier crds", NAMES)
                 .isEmpty();
         assertThat(described.stream().filter(name -> !used.contains(name)))
                 .as("crds/%s describes names that the operator does not use", NAMES)

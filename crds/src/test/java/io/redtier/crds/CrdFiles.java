@@ -6,6 +6,7 @@ import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.externalredis.ExternalRedis;
@@ -43,10 +44,30 @@ final class CrdFiles {
                 .customResourceClasses(List.copyOf(TYPES))
                 .withMinQuotes(true)
                 .withParallelGenerationEnabled(false)
-                .withPostProcessor(new ColumnsAsDeclared())
+                .withPostProcessor(new CRDPostProcessor() {
+                    @Override
+                    public HasMetadata process(HasMetadata crd, String crdSpecVersion) {
+                        return withStableVersion(
+                                (CustomResourceDefinition) new ColumnsAsDeclared().process(crd, crdSpecVersion));
+                    }
+                })
                 .inOutputDir(scratch.toFile())
                 .generate();
         return read(scratch);
+    }
+
+    /** Adds a served copy of the storage version. */
+    private static CustomResourceDefinition withStableVersion(CustomResourceDefinition crd) {
+        CustomResourceDefinitionVersion stored = crd.getSpec().getVersions().get(0);
+        CustomResourceDefinitionVersion stable = new CustomResourceDefinitionVersion();
+        stable.setName(ApiVersions.STABLE);
+        stable.setServed(true);
+        stable.setStorage(false);
+        stable.setSchema(stored.getSchema());
+        stable.setSubresources(stored.getSubresources());
+        stable.setAdditionalPrinterColumns(stored.getAdditionalPrinterColumns());
+        crd.getSpec().setVersions(List.of(stored, stable));
+        return crd;
     }
 
     /** The definitions in {@code folder} by file name; none if there is no such folder. */

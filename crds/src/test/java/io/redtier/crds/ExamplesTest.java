@@ -26,7 +26,8 @@ class ExamplesTest {
 
             ObjectNode admitted = Resources.schema(resource).admit(resource, null);
 
-            assertThat(Resources.roundTrip(admitted)).isEqualTo(admitted);
+            assertThat(Resources.roundTrip(admitted))
+                    .isEqualTo(admitted.deepCopy().put("apiVersion", "redtier.io/" + ApiVersions.STORAGE));
         }
     }
 

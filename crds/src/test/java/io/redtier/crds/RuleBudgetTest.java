@@ -47,7 +47,7 @@ class RuleBudgetTest {
         assertThatThrownBy(() -> RuleBudget.check(definition, null))
                 .isInstanceOf(InvalidObjectException.class)
                 .hasMessageContaining(
-                        "spec.validation.openAPIV3Schema.properties[spec].properties[auth].properties[users]"
+                        "spec.versions[0].schema.openAPIV3Schema.properties[spec].properties[auth].properties[users]"
                                 + ".items.properties[keys].x-kubernetes-validations[0].rule: Forbidden: estimated rule cost exceeds"
                                 + " budget by factor of 1.010906x (try simplifying the rule");
     }

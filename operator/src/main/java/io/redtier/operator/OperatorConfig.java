@@ -28,6 +28,9 @@ public interface OperatorConfig {
     /** The addresses that users may make the operator connect to, as {@code AddressRule.parse} reads them. */
     Optional<String> egress();
 
+    /** The DNS domain of the Kubernetes cluster; detected if it is not set. */
+    Optional<String> clusterDomain();
+
     /** How RedisClusters are watched. */
     interface RedisClusterSettings {
 
@@ -66,6 +69,10 @@ public interface OperatorConfig {
         /** The repository that `spec.version` is a tag of when `spec.image` is not given. */
         @WithDefault("redis")
         String imageRepository();
+
+        /** The repository that `spec.version` is a tag of when `spec.server` is Valkey. */
+        @WithDefault("valkey/valkey")
+        String valkeyImageRepository();
 
         /**
          * Secrets by which nodes pull the images of Redis, separated by commas; each namespace with RedisClusters has

@@ -1,8 +1,6 @@
 package io.redtier.operator;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 
 /** The password in a Secret, as the start script of Redis reads it: without line breaks at its end. Pure. */
@@ -15,7 +13,7 @@ public final class PasswordEntry {
         return Optional.ofNullable(secret)
                 .map(Secret::getData)
                 .map(data -> data.get(key))
-                .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))
+                .map(SecretData::decode)
                 .map(PasswordEntry::withoutFinalLineBreaks)
                 .filter(password -> !password.isEmpty());
     }

@@ -44,6 +44,7 @@ class ArchitectureTest {
                             "java.lang..",
                             "java.util..",
                             "java.nio.charset..",
+                            "io.redtier.crds.conditions",
                             "io.redtier.operator.rediscluster.plan",
                             "io.redtier.operator.rediscluster.sentinel",
                             "io.redtier.operator.rediscluster.sharding")
@@ -64,10 +65,10 @@ class ArchitectureTest {
 
     /** SubjectUsage encodes a script call exactly as the library does, and opens no connection. */
     @ArchTest
-    static final ArchRule THE_RUNTIME_GIVES_ITS_DOCUMENT_MODEL_AND_TLS_ONLY = noClasses()
+    static final ArchRule THE_RUNTIME_GIVES_ITS_DOCUMENT_MODEL_AND_PROTOCOLS_ONLY = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io\\.redtier\\.runtime\\.(?!document\\.|tls\\.|limit\\.SubjectUsage).*");
+            .haveNameMatching("io\\.redtier\\.runtime\\.(?!document\\.|protocol\\.|tls\\.|limit\\.SubjectUsage).*");
 
     @ArchTest
     static final ArchRule REDISCLUSTERS_KNOW_NO_POLICIES = noClasses()
@@ -127,5 +128,10 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.redtier.operator.rediscluster..", "io.redtier.operator.policy..", "io.redtier.crds.*..");
+                    "io.redtier.operator.rediscluster..",
+                    "io.redtier.operator.policy..",
+                    "io.redtier.crds.rediscluster",
+                    "io.redtier.crds.policy",
+                    "io.redtier.crds.backup",
+                    "io.redtier.crds.externalredis");
 }

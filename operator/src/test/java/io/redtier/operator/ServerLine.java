@@ -86,6 +86,11 @@ public enum ServerLine {
         return image;
     }
 
+    /** Returns the fields of a spec that choose this server by name. */
+    public String spec() {
+        return "server: " + (directory.startsWith("valkey") ? "Valkey" : "Redis") + "\nversion: \"" + version() + "\"";
+    }
+
     /** As {@code 9.1}. */
     public String version() {
         return directory.substring(directory.indexOf('-') + 1);

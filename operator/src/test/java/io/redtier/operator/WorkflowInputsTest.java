@@ -52,6 +52,7 @@ class WorkflowInputsTest {
                         "Certificates.files",
                         "DesiredState.of",
                         "ExternalHost.isNode",
+                        "OwnedResource.workingCopy",
                         "Passwords.of",
                         "UserReconciliation.files",
                         // Tracked.

@@ -14,11 +14,23 @@ import java.util.Objects;
  * @param certified   the host that the certificate of each server names; null where servers speak without TLS
  * @param certificate the folder with {@code tls.crt}, {@code tls.key} and {@code ca.crt}; null without TLS
  * @param clients     whether clients are asked for a certificate: no, optional or yes; null without TLS
+ * @param protocols   the TLS versions that clients may use; null for the defaults
+ * @param cipherSuites the cipher suites that clients may use; null for the defaults
  * @param routes      where each of its ports leads
  */
-record GatewayConfig(String host, String certified, String certificate, String clients, List<Route> routes) {
+record GatewayConfig(
+        String host,
+        String certified,
+        String certificate,
+        String clients,
+        List<String> protocols,
+        List<String> cipherSuites,
+        List<Route> routes) {
 
     static final String VARIABLE = "REDTIER_GATEWAY";
+
+    /** Replaces {@link #VARIABLE} if the configuration has a setting that versions before 1.0.0 must not ignore. */
+    private static final String VARIABLE_V2 = VARIABLE + "_V2";
 
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -46,7 +58,7 @@ record GatewayConfig(String host, String certified, String certificate, String c
 
     /** @throws IllegalArgumentException with what is wrong */
     static GatewayConfig from(Map<String, String> environment) {
-        String json = environment.getOrDefault(VARIABLE, "");
+        String json = environment.getOrDefault(VARIABLE_V2, environment.getOrDefault(VARIABLE, ""));
         try {
             return MAPPER.readValue(json, GatewayConfig.class);
         } catch (JsonProcessingException e) {

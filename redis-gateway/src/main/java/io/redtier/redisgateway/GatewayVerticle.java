@@ -74,8 +74,10 @@ final class GatewayVerticle extends AbstractVerticle {
         NetServerOptions options = new NetServerOptions();
         keepAlive(options);
         if (config.hasTls()) {
-            SSLOptions tls = TlsOptions.read(Path.of(config.certificate()));
+            SSLOptions tls = TlsOptions.forClients(TlsOptions.read(Path.of(config.certificate())), config);
+            tls.getEnabledCipherSuites().forEach(options::addEnabledCipherSuite);
             options.setSsl(true)
+                    .setEnabledSecureTransportProtocols(tls.getEnabledSecureTransportProtocols())
                     .setKeyCertOptions(tls.getKeyCertOptions())
                     .setTrustOptions(tls.getTrustOptions())
                     .setClientAuth(
@@ -102,11 +104,11 @@ final class GatewayVerticle extends AbstractVerticle {
     }
 
     /** Open connections keep the certificate that they have. */
-    private void renew() {
+    void renew() {
         vertx.executeBlocking(() -> TlsOptions.read(Path.of(config.certificate())))
                 .onSuccess(tls -> {
                     client.updateSSLOptions(tls);
-                    servers.forEach(server -> server.updateSSLOptions(tls));
+                    servers.forEach(server -> server.updateSSLOptions(TlsOptions.forClients(tls, config)));
                 })
                 .onFailure(e -> LOG.warn("cannot reload the certificate; keeping the current one: {}", e.getMessage()));
     }

@@ -1,5 +1,6 @@
 package io.redtier.redisgateway;
 
+import io.netty.util.NetUtil;
 import io.redtier.redisgateway.OutsideAddresses.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,9 @@ final class NodeAnswer {
     /** As in {@code 10.0.0.1:6379@16379}, and between blanks as sentinels write it. */
     private static final Pattern ADDRESS =
             Pattern.compile("(?<![0-9A-Fa-f.:])([0-9A-Fa-f.:]+)([: ])([0-9]{1,5})(?![0-9.:])");
+
+    /** As in {@code [fd00::1]:6379}, which sentinels use for the names of replicas. */
+    private static final Pattern BRACKETED = Pattern.compile("\\[([0-9A-Fa-f.:]+)]:([0-9]{1,5})(?![0-9])");
 
     /** The last one is what replicas of Valkey 8 say to clients that have announced to follow it. */
     private static final Pattern REDIRECTION = Pattern.compile("(MOVED|ASK|REDIRECT) .*");
@@ -40,9 +44,14 @@ final class NodeAnswer {
     }
 
     private static String translate(String text, OutsideAddresses addresses) {
-        return ADDRESS.matcher(text)
+        String translated = ADDRESS.matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(find(found.group(1), found.group(3), addresses)
                         .map(outside -> outside.host() + found.group(2) + outside.port())
+                        .orElse(found.group())));
+        return BRACKETED
+                .matcher(translated)
+                .replaceAll(found -> Matcher.quoteReplacement(find(found.group(1), found.group(2), addresses)
+                        .map(outside -> NetUtil.toSocketAddressString(outside.host(), outside.port()))
                         .orElse(found.group())));
     }
 

@@ -127,6 +127,16 @@ class ReplyRewriterTest {
                         + " master-host $8 10.0.0.1 ");
     }
 
+    @Test
+    void translatesTheBracketedNamesOfIpv6Replicas() {
+        ReplyRewriter sentinel = new ReplyRewriter(new Commands(), true, ADDRESSES);
+        String event = "slave_[2600:1f14::3]:6379_2600:1f14::3_6379_@_shop";
+        String outside = "slave_redis.example.com:31003_redis.example.com_31003_@_shop";
+
+        assertThat(text(sentinel.passOn(bytes("$" + event.length() + " " + event + " "))))
+                .isEqualTo("$" + outside.length() + " " + outside + " ");
+    }
+
     /** In parts of one byte and as a whole. */
     private static String answer(String command, String answer) {
         Commands atOnce = new Commands();

@@ -1,8 +1,8 @@
 package io.redtier.relay;
 
-import io.redtier.relay.resp.RespConnection;
 import io.redtier.relay.shard.Settings;
 import io.redtier.relay.shard.ShardRelay;
+import io.redtier.runtime.protocol.RespConnection;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;

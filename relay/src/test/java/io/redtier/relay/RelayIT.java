@@ -7,7 +7,7 @@ import io.redtier.relay.api.RelayConfig.Login;
 import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.protocol.RespConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

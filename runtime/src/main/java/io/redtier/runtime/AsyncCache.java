@@ -33,6 +33,17 @@ public interface AsyncCache<T> {
      */
     CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader);
 
+    /**
+     * Handles a miss of {@link CacheSteps#find} for a caller that has no loader function. While another caller loads the
+     * key, waits for up to {@code maxWait} of the policy. The methods of the lease wait for Redis.
+     *
+     * @return the cached value, which is null for a cached absence; or the lease to load it; or neither, if the caller is
+     *     to load the value without storing it. Fails as {@link #get} does
+     */
+    default CompletionStage<CacheSteps.Claim<T>> claim(String key) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support leases");
+    }
+
     /** As {@link Cache#put(String, Object)}; what that throws is in the stage. */
     CompletionStage<Boolean> put(String key, T value);
 

@@ -2,6 +2,8 @@ package io.redtier.runtime;
 
 /** A job that a worker is running. Thread-safe. */
 public interface Job<T> {
+    /** The maximum size of a {@linkplain #result result} as JSON. */
+    int MAX_RESULT_BYTES = 64 << 10;
     /** Its id: the idempotency key, if it was added with one. */
     String id();
 
@@ -23,4 +25,14 @@ public interface Job<T> {
 
     /** Gives the job {@code visibilityTimeout} more from now on; throws as {@link #progress}. */
     void extend();
+
+    /**
+     * Sets the result that the job's {@code Completed} event carries, see {@link JobEvent#result}. The result is not stored.
+     *
+     * @param result is written as JSON; null removes an earlier result
+     * @throws IllegalArgumentException if the result cannot be written as JSON, or exceeds {@link #MAX_RESULT_BYTES}
+     */
+    default void result(Object result) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support results");
+    }
 }

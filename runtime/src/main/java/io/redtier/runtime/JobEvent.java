@@ -3,13 +3,20 @@ package io.redtier.runtime;
 /**
  * An event of a job.
  *
- * @param type     what
- * @param id       of the job
- * @param attempt  which attempt, from 1 on
+ * @param type     what happened
+ * @param id       the job's ID
+ * @param attempt  the attempt, starting at 1
  * @param progress in percent
- * @param error    why it failed; null unless it did
+ * @param error    why the attempt failed; null unless it did
+ * @param result   the JSON of {@link Job#result}; null unless the job completed with a result
  */
-public record JobEvent(Type type, String id, int attempt, int progress, String error) {
+public record JobEvent(Type type, String id, int attempt, int progress, String error, String result) {
+
+    /** Creates an event without a result. */
+    public JobEvent(Type type, String id, int attempt, int progress, String error) {
+        this(type, id, attempt, progress, error, null);
+    }
+
     /** What happened. */
     public enum Type {
         /** The handler told how far it is. */

@@ -65,6 +65,15 @@ public interface Queue<T> {
     Listening onEvent(Consumer<JobEvent> listener);
 
     /**
+     * As {@link #onEvent(Consumer)}, and tells from when on events are received.
+     *
+     * @param subscribed called when the subscription starts, and again after each lost connection
+     */
+    default Listening onEvent(Consumer<JobEvent> listener, Runnable subscribed) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not report subscriptions");
+    }
+
+    /**
      * What became of a job that was to be added.
      *
      * @param id    its id

@@ -15,6 +15,9 @@ import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.ProbeTokens;
+import io.redtier.runtime.trace.AgentTracing;
+import io.redtier.runtime.trace.TracedHandles;
+import io.redtier.runtime.trace.Tracing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Gives access to the caches, locks, queues and rate limits of the policy document. One instance per process;
@@ -46,9 +50,11 @@ public final class Redtier implements AutoCloseable {
     private final HandleFactory handles;
     private final PolicyStore policies;
     private final ObjectCaches objectCaches;
+    private final TracedHandles traced;
 
     private Redtier(RedtierSettings settings) {
         this.json = settings.json;
+        this.traced = new TracedHandles(settings.tracing == null ? AgentTracing.detect() : settings.tracing);
         this.handles = new HandleFactory(
                 settings.connections(),
                 settings.instanceName,
@@ -58,7 +64,7 @@ public final class Redtier implements AutoCloseable {
                 settings.time,
                 settings.limitsInMemory);
         this.policies = handles.policies();
-        this.objectCaches = handles.objectCaches(settings.objectCaches);
+        this.objectCaches = handles.objectCaches(settings.objectCaches, traced.tracing());
         policies.reportUntrustedProxies(settings.untrustedProxies);
         policies.reports().gatewayCalls(settings.gatewayCalls);
         settings.listeners.forEach(policies::addListener);
@@ -83,12 +89,12 @@ public final class Redtier implements AutoCloseable {
      * @param name its name in the document
      */
     public <T> Cache<T> cache(String name, Class<T> type) {
-        return handles.cache(name, json.constructType(type));
+        return traced.cache(name, handles.cache(name, json.constructType(type)));
     }
 
     /** As {@link #cache(String, Class)}, for values of a generic type. */
     public <T> Cache<T> cache(String name, TypeReference<T> type) {
-        return handles.cache(name, json.constructType(type.getType()));
+        return traced.cache(name, handles.cache(name, json.constructType(type.getType())));
     }
 
     /**
@@ -97,12 +103,12 @@ public final class Redtier implements AutoCloseable {
      * @param name its name in the document
      */
     public <T> AsyncCache<T> asyncCache(String name, Class<T> type) {
-        return handles.asyncCache(name, json.constructType(type));
+        return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type)));
     }
 
     /** As {@link #asyncCache(String, Class)}, for values of a generic type. */
     public <T> AsyncCache<T> asyncCache(String name, TypeReference<T> type) {
-        return handles.asyncCache(name, json.constructType(type.getType()));
+        return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type.getType())));
     }
 
     /** A cache in single steps, for a caller that must hold no thread while it loads; see {@link CacheSteps}. */
@@ -128,22 +134,30 @@ public final class Redtier implements AutoCloseable {
     /** As {@link #invalidateTags}, for callers that must not wait. Failures are in the stage. */
     public CompletionStage<Boolean> invalidateTagsAsync(Collection<String> tags) {
         objectCaches.clearFallbacks();
-        return handles.invalidateTagsAsync(tags);
+        return traced.stage(handles.invalidateTagsAsync(tags));
     }
 
     /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */
+    @ApiStatus.Internal
     public ObjectCaches objectCaches() {
         return objectCaches;
     }
 
     /** Returns what runs each tick of a framework's scheduled methods in one instance. Not for applications. */
+    @ApiStatus.Internal
     public ScheduledRuns scheduledRuns() {
         return handles.scheduledRuns();
     }
 
     /** Returns the running workers and flushers, for the lifecycle of a framework. Not for applications. */
+    @ApiStatus.Internal
     public WorkerRegistry workerRegistry() {
         return handles.workers();
+    }
+
+    /** Returns what carries a caller's trace context to other threads. Not for applications. */
+    public TracedHandles traced() {
+        return traced;
     }
 
     /**
@@ -166,7 +180,7 @@ public final class Redtier implements AutoCloseable {
      * @param name its name in the document
      */
     public Lock lock(String name) {
-        return handles.lock(name);
+        return traced.lock(name, handles.lock(name));
     }
 
     /**
@@ -175,7 +189,7 @@ public final class Redtier implements AutoCloseable {
      * @param name its name in the document
      */
     public AsyncLock asyncLock(String name) {
-        return handles.asyncLock(name);
+        return traced.asyncLock(name, handles.asyncLock(name));
     }
 
     /**
@@ -185,17 +199,17 @@ public final class Redtier implements AutoCloseable {
      * @param name its name in the document
      */
     public <T> Queue<T> queue(String name, Class<T> type) {
-        return handles.queue(name, json.constructType(type));
+        return handles.queue(name, json.constructType(type), traced.tracing());
     }
 
     /** As {@link #queue(String, Class)}, for payloads of a generic type. */
     public <T> Queue<T> queue(String name, TypeReference<T> type) {
-        return handles.queue(name, json.constructType(type.getType()));
+        return handles.queue(name, json.constructType(type.getType()), traced.tracing());
     }
 
     /** The limiter for all limits of the document. */
     public RateLimiter limiter() {
-        return handles.limiter();
+        return traced.limiter(handles.limiter());
     }
 
     /**
@@ -208,12 +222,12 @@ public final class Redtier implements AutoCloseable {
 
     /** The same limits as {@link #limiter}, for callers that must not wait. */
     public AsyncRateLimiter asyncLimiter() {
-        return handles.asyncLimiter();
+        return traced.asyncLimiter(handles.asyncLimiter(), handles.limiter());
     }
 
     /** Returns a limit with the algorithm {@code Concurrency} as a semaphore. The limit is looked up at each call. */
     public DistributedSemaphore semaphore(String limit) {
-        return handles.semaphore(limit);
+        return traced.semaphore(limit, handles.semaphore(limit));
     }
 
     /**
@@ -313,6 +327,7 @@ public final class Redtier implements AutoCloseable {
         }
 
         /** Sets what the properties {@code redtier.cache.*} of Spring Boot and Quarkus say. Not for applications. */
+        @ApiStatus.Internal
         public Builder objectCaches(ObjectCacheSettings given) {
             settings.objectCaches = Objects.requireNonNull(given, "objectCaches");
             return this;
@@ -321,6 +336,17 @@ public final class Redtier implements AutoCloseable {
         /** Where to count; default: nowhere. Meters start with {@code redtier.}. */
         public Builder meterRegistry(MeterRegistry registry) {
             settings.meters = Objects.requireNonNull(registry, "meterRegistry");
+            return this;
+        }
+
+        /** Sets where spans are reported. By default, the library uses the OpenTelemetry agent if the JVM has one. */
+        public Builder tracing(RedtierTracing tracing) {
+            return tracer(Objects.requireNonNull(tracing, "tracing").tracing);
+        }
+
+        /** Sets the tracing of Spring Boot or Quarkus. Not for applications. */
+        public Builder tracer(Tracing tracing) {
+            settings.tracing = Objects.requireNonNull(tracing, "tracing");
             return this;
         }
 

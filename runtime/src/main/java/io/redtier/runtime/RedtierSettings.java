@@ -9,6 +9,7 @@ import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.redis.ConnectionSettings;
+import io.redtier.runtime.trace.Tracing;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -27,6 +28,8 @@ final class RedtierSettings {
     PolicyDocument document;
     /** Null: the application declares none. */
     DeclaredPolicies declared;
+    /** Null selects the OpenTelemetry agent, if there is one. */
+    Tracing tracing;
 
     ObjectCacheSettings objectCaches = ObjectCacheSettings.DEFAULT;
 

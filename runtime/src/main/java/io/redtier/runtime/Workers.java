@@ -8,9 +8,10 @@ public interface Workers extends AutoCloseable {
     int running();
 
     /**
-     * Takes no further jobs and waits for those that are being done. What is not done then is interrupted. If the
-     * handler ends within three seconds more, the job is given back: it is handed out again at once, and this attempt
-     * does not count for {@code maxAttempts}. Else it is handed out again after {@code visibilityTimeout}.
+     * Takes no further jobs and waits for those that are being done. What is not done then is interrupted, and so
+     * is a job that stays silent for {@code visibilityTimeout}. If the handler ends within three seconds more, the job
+     * is given back: it is handed out again at once, and this attempt does not count for {@code maxAttempts}. Else it is
+     * handed out again after {@code visibilityTimeout}.
      *
      * @param patience how long to wait
      * @return whether all were done in time

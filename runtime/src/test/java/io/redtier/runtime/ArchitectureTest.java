@@ -4,11 +4,17 @@ import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 @AnalyzeClasses(packages = "io.redtier.runtime", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -20,6 +26,35 @@ class ArchitectureTest {
                     .should()
                     .beFreeOfCycles()
                     .ignoreDependency(nameStartingWith(Redtier.class.getName()), alwaysTrue());
+
+    /** The exception above must not hide a cycle. Only the package {@code method} is built on top of the facade. */
+    @ArchTest
+    static final ArchRule THE_PARTS_OF_REDTIER_DO_NOT_DEPEND_ON_IT = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.redtier.runtime", "io.redtier.runtime.method")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(Redtier.class));
+
+    /** An import that only the Javadoc uses leaves no trace in a class file. */
+    @ArchTest
+    static void thePartsOfRedtierDoNotImportIt(JavaClasses classes) throws IOException {
+        for (JavaClass type : classes) {
+            if (type.isTopLevelClass() && !type.getPackageName().equals("io.redtier.runtime.method")) {
+                Path source = Path.of("src/main/java", type.getName().replace('.', '/') + ".java");
+                assertThat(Files.readAllLines(source).contains("import io.redtier.runtime.Redtier;"))
+                        .as("%s imports Redtier", source)
+                        .isFalse();
+            }
+        }
+    }
+
+    @ArchTest
+    static final ArchRule THE_PROTOCOL_NEEDS_ONLY_THE_JDK = noClasses()
+            .that()
+            .resideInAPackage("..runtime.protocol")
+            .should()
+            .dependOnClassesThat()
+            .resideOutsideOfPackages("..runtime.protocol", "java..", "javax.net..", "org.jetbrains.annotations");
 
     @ArchTest
     static final ArchRule ONLY_ONE_PACKAGE_TALKS_TO_JEDIS = noClasses()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CacheHistoriesIT {
     private static final int KEYS = 3;
     private static final int THREADS = 12;
-    private static final int CALLS = 500;
+    private static final int CALLS = Tier.isFull() ? 500 : 200;
 
     private static RedisServers servers;
 

@@ -12,6 +12,7 @@ import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.LockContender;
 import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,8 +27,8 @@ import redis.clients.jedis.Jedis;
 
 /** Four processes contend for one lock while one after the other is killed at any moment. */
 class LockKillsIT {
-    private static final int PROCESSES = 4;
-    private static final int KILLS = 6;
+    private static final int PROCESSES = Tier.isFull() ? 4 : 3;
+    private static final int KILLS = Tier.isFull() ? 6 : 2;
     private static final int ENTRIES_BETWEEN_KILLS = 100;
 
     @Test

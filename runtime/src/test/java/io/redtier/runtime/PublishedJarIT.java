@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 /** Dependencies of the published library: none that the app's framework manages in another version. */
 class PublishedJarIT {
     /** Applications do not inherit such a dependency. */
-    private static final Pattern OPTIONAL =
-            Pattern.compile("<dependency>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);
+    private static final Pattern OPTIONAL = Pattern.compile(
+            "<dependency>(?:(?!</dependency>).)*(?:<optional>true</optional>|<scope>provided</scope>)", Pattern.DOTALL);
 
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(.+?)</artifactId>");
 
     @Test
     void theClassesOfOtherLibrariesHaveNamesOfTheirOwn() throws IOException {
         try (JarFile jar = new JarFile(
-                Path.of("target", "redtier-runtime-0.3.0-SNAPSHOT.jar").toFile())) {
+                Path.of("target", "redtier-runtime-1.0.0-SNAPSHOT.jar").toFile())) {
             assertThat(jar.stream().map(Object::toString).filter(name -> name.endsWith(".class")))
                     .contains("io/redtier/runtime/shaded/redis/clients/jedis/RedisClient.class")
                     .allMatch(name -> name.startsWith("io/redtier/runtime/"));

@@ -12,6 +12,7 @@ import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.QueueWorker;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,8 @@ import redis.clients.jedis.Jedis;
 
 /** Processes with workers are killed while jobs are added; each job still runs. */
 class QueueKillsIT {
-    private static final int JOBS = 4000;
-    private static final int KILLS = 3;
+    private static final int JOBS = Tier.isFull() ? 4000 : 1500;
+    private static final int KILLS = Tier.isFull() ? 3 : 1;
 
     @Test
     @Timeout(300)

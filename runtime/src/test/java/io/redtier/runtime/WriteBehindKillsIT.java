@@ -12,6 +12,7 @@ import io.redtier.runtime.testing.FlushWorker;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,7 @@ import redis.clients.jedis.Jedis;
 class WriteBehindKillsIT {
     private static final int KEYS = 40;
     private static final int ROUNDS = 60;
-    private static final int KILLS = 3;
+    private static final int KILLS = Tier.isFull() ? 3 : 1;
 
     @Test
     @Timeout(300)

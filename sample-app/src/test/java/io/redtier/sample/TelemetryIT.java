@@ -57,6 +57,15 @@ class TelemetryIT {
         }
         await("the traces are sent").atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(traces.received())
                 .contains(
-                        "GET /api/v1/products/{id}", "shop.cache", "hit", "miss", "shop.limit", "per-user", "SELECT"));
+                        "GET /api/v1/products/{id}",
+                        "shop.cache",
+                        "hit",
+                        "miss",
+                        "shop.limit",
+                        "per-user",
+                        "cache get products",
+                        "cache load products",
+                        "redtier.limit.result",
+                        "SELECT"));
     }
 }

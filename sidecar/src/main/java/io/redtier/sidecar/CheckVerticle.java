@@ -5,8 +5,10 @@ import io.redtier.sidecar.check.Checker;
 import io.redtier.sidecar.check.HttpCheck;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.envoy.RateLimitCalls;
+import io.redtier.sidecar.http.ResponseListener;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadShedding;
+import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -32,6 +34,7 @@ final class CheckVerticle extends AbstractVerticle {
     private final CallStatistics statistics;
     private final InFlightRequests inFlight;
     private final LoadShedding shedding;
+    private final RequestSpans spans;
     private HttpServer http;
     private HttpServer grpc;
 
@@ -40,24 +43,26 @@ final class CheckVerticle extends AbstractVerticle {
             Supplier<Checker> checkers,
             CallStatistics statistics,
             InFlightRequests inFlight,
-            LoadShedding shedding) {
+            LoadShedding shedding,
+            RequestSpans spans) {
         this.config = config;
         this.checkers = checkers;
         this.statistics = statistics;
         this.inFlight = inFlight;
         this.shedding = shedding;
+        this.spans = spans;
     }
 
     @Override
     public void start(Promise<Void> started) {
         Checker checker = checkers.get();
-        HttpCheck check = new HttpCheck(checker, statistics);
+        HttpCheck check = new HttpCheck(checker, statistics, spans);
         // A gateway may pass on a client's "Upgrade: h2c", which must not turn the check into another protocol.
         http = server(new HttpServerOptions().setHttp2ClearTextEnabled(false), check)
                 .invalidRequestHandler(check::handleUnreadable);
         grpc = server(
                 new HttpServerOptions().setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)),
-                new RateLimitCalls(checker, statistics));
+                new RateLimitCalls(checker, statistics, spans));
         // Vert.x would share one server between equal ports, and takes a negative port for a distinct free one.
         Future.all(
                         http.listen(config.httpPort() == 0 ? -1 : config.httpPort(), config.listenHost()),
@@ -75,7 +80,8 @@ final class CheckVerticle extends AbstractVerticle {
                         .setPerFrameWebSocketCompressionSupported(false)
                         .setReuseAddress(true))
                 .connectionHandler(shedding::accept)
-                .requestHandler(shedding.admitting(inFlight.counting(handler)));
+                .requestHandler(shedding.admitting(
+                        inFlight.counting(spans.starting(handler), spans.ending(ResponseListener.NONE))));
     }
 
     int httpPort() {

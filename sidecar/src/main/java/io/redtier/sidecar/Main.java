@@ -1,8 +1,5 @@
 package io.redtier.sidecar;
 
-import io.redtier.backup.Backup;
-import io.redtier.redisgateway.Gateway;
-import io.redtier.relay.Relay;
 import io.redtier.sidecar.config.LogFormat;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.config.SidecarConfig;
@@ -12,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the sidecar, or with an argument another program of the image: {@code ratelimit}, {@code gateway}, {@code relay}, or those of {@link Backup}. Ends with status 2 and one line per
- * mistake if its environment is not what it should be.
+ * Starts the sidecar, or the rate limit service with the argument {@code ratelimit}. Exits with status 2 and one line per
+ * problem if the environment is invalid.
  */
 public final class Main {
     private static final Logger LOG;
@@ -28,7 +25,8 @@ public final class Main {
 
     private Main() {}
 
-    public static void main(String[] arguments) {
+    /** Sets up logging and the system properties. Every program of the image calls this first. */
+    public static void configureJvm() {
         // Buffers are taken from the system 256 KiB at a time, not 4 MiB, since the container is small.
         if (System.getProperty(CHUNKS) == null) {
             System.setProperty(CHUNKS, "5");
@@ -37,20 +35,13 @@ public final class Main {
         if (System.getProperty(DISABLED_PROXY_SCHEMES) == null) {
             System.setProperty(DISABLED_PROXY_SCHEMES, "");
         }
-        if (arguments.length > 0 && arguments[0].equals("gateway")) {
-            start(() -> Gateway.start(System.getenv())::close);
-            return;
-        }
-        if (arguments.length > 0 && arguments[0].equals("relay")) {
-            start(() -> Relay.start(System.getenv())::close);
-            return;
-        }
+    }
+
+    public static void main(String[] arguments) {
+        configureJvm();
         if (arguments.length > 0 && arguments[0].equals("ratelimit")) {
             startRateLimitService();
             return;
-        }
-        if (arguments.length > 0 && Backup.COMMANDS.contains(arguments[0])) {
-            System.exit(Backup.run(arguments[0], System.getenv()));
         }
         SidecarConfig config;
         try {
@@ -86,7 +77,7 @@ public final class Main {
     }
 
     /** Starts a program, which returns the action that stops it. */
-    private static void start(Supplier<Runnable> program) {
+    public static void start(Supplier<Runnable> program) {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(program.get(), "shutdown"));
         } catch (IllegalArgumentException e) {

@@ -31,6 +31,20 @@ final class Management implements Handler<HttpServerRequest> {
     private final BooleanSupplier started;
     private final BooleanSupplier ending;
     private final String quietToken;
+    private Work work = Work.NONE;
+
+    /** Work of the app that does not arrive through the proxy, and that {@code /health/quiet} also drains. */
+    interface Work {
+        Work NONE = new Work() {};
+
+        default void appStops(Duration atMost) {}
+
+        default void podTerminates() {}
+
+        default boolean isIdle() {
+            return true;
+        }
+    }
 
     /** @param quietToken what others than this pod need to ask whether it is quiet; empty: nothing */
     Management(
@@ -46,6 +60,11 @@ final class Management implements Handler<HttpServerRequest> {
         this.started = started;
         this.ending = ending;
         this.quietToken = quietToken;
+    }
+
+    Management draining(Work other) {
+        work = other;
+        return this;
     }
 
     @Override
@@ -107,9 +126,14 @@ final class Management implements Handler<HttpServerRequest> {
         long began = System.nanoTime();
         long most = Math.min(longest.toNanos(), A_MINUTE.toNanos());
         inFlightRequests.drainConnections(Duration.ofNanos(most).plus(A_MINUTE));
+        if ("true".equals(request.getParam("exit"))) {
+            work.podTerminates();
+        } else {
+            work.appStops(Duration.ofNanos(most).plus(A_MINUTE));
+        }
         Vertx vertx = Vertx.currentContext().owner();
         vertx.setPeriodic(STEP.toMillis(), timer -> {
-            boolean quiet = inFlightRequests.isQuietSince(began);
+            boolean quiet = inFlightRequests.isQuietSince(began) && work.isIdle();
             if (quiet || System.nanoTime() - began >= most) {
                 vertx.cancelTimer(timer);
                 answer(request, 200, new JsonObject().put("quiet", quiet));

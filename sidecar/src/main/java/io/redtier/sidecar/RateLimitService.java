@@ -14,6 +14,7 @@ import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.sidecar.proxy.LoadShedding;
+import io.redtier.sidecar.trace.TraceExport;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -32,6 +33,7 @@ public final class RateLimitService implements AutoCloseable {
 
     private final ServiceConfig config;
     private final LoadLimits limits;
+    private final TraceExport traces;
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final InFlightRequests inFlight = new InFlightRequests(meters);
     private final CallStatistics statistics = new CallStatistics(meters);
@@ -54,6 +56,11 @@ public final class RateLimitService implements AutoCloseable {
     }
 
     RateLimitService(ServiceConfig config, Redtier.Builder policies, LoadLimits limits) {
+        this(config, policies, limits, TraceExport.of(TraceExport.Program.RATE_LIMIT_SERVICE, System.getenv()));
+    }
+
+    RateLimitService(ServiceConfig config, Redtier.Builder policies, LoadLimits limits, TraceExport traces) {
+        this.traces = traces;
         this.limits = limits;
         this.config = config;
         this.redtier = policies.meterRegistry(meters)
@@ -77,8 +84,13 @@ public final class RateLimitService implements AutoCloseable {
         CheckBudget budget = new CheckBudget(limits.requests(), shedding::recordShedRequest);
         EventLoops.await(vertx.deployVerticle(
                 () -> {
-                    verticle =
-                            new CheckVerticle(config, () -> checker(workers, budget), statistics, inFlight, shedding);
+                    verticle = new CheckVerticle(
+                            config,
+                            () -> checker(workers, budget),
+                            statistics,
+                            inFlight,
+                            shedding,
+                            traces.forEventLoop());
                     return verticle;
                 },
                 new DeploymentOptions().setInstances(EventLoops.count())));
@@ -145,5 +157,6 @@ public final class RateLimitService implements AutoCloseable {
         inFlight.awaitNone(config.drain().minus(delay));
         EventLoops.await(vertx.close());
         redtier.close();
+        traces.close();
     }
 }

@@ -5,6 +5,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.internal.PlatformDependent;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.trace.Tracing;
+import io.redtier.sidecar.api.ApiLimits;
 import io.redtier.sidecar.cache.BodyMemoryBudget;
 import io.redtier.sidecar.cache.CacheRules;
 import io.redtier.sidecar.cache.ResponseCache;
@@ -16,6 +18,7 @@ import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.sidecar.proxy.LoadShedding;
 import io.redtier.sidecar.proxy.ProxyVerticle;
 import io.redtier.sidecar.ratelimit.UntrustedProxies;
+import io.redtier.sidecar.trace.TraceExport;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -44,11 +47,13 @@ public final class Sidecar implements AutoCloseable {
     private final UntrustedProxies untrustedProxies = new UntrustedProxies(System::nanoTime);
     private final ConnectionReuse connectionReuse = new ConnectionReuse();
     private final LoadShedding shedding;
+    private final TraceExport traces;
     private final Redtier redtier;
     private final ResponseCache caching;
     private final Vertx vertx;
     private final List<ProxyVerticle> proxyVerticles = new CopyOnWriteArrayList<>();
     private HttpServer management;
+    private LocalApi localApi;
     private volatile boolean ending;
 
     /** Listens on nothing yet. */
@@ -62,6 +67,11 @@ public final class Sidecar implements AutoCloseable {
     }
 
     Sidecar(SidecarConfig config, Redtier.Builder policies, LoadLimits limits) {
+        this(config, policies, limits, TraceExport.of(TraceExport.Program.SIDECAR, System.getenv()));
+    }
+
+    Sidecar(SidecarConfig config, Redtier.Builder policies, LoadLimits limits, TraceExport traces) {
+        this.traces = traces;
         this.config = config;
         this.shedding = new LoadShedding(limits, inFlightRequests::count, meters);
         CacheRules cacheRules = new CacheRules();
@@ -72,6 +82,8 @@ public final class Sidecar implements AutoCloseable {
                 .maxConnections(2 * WORKERS + 1)
                 .onPolicyChange(cacheRules::update)
                 .untrustedProxies(untrustedProxies::addresses)
+                // The proxy creates its own spans.
+                .tracer(config.api() == null ? Tracing.NONE : traces.forLibrary())
                 .build();
         cacheRules.connect(redtier);
         this.caching = new ResponseCache(
@@ -86,9 +98,38 @@ public final class Sidecar implements AutoCloseable {
 
     /** Listens with the given number of event loops, which take turns accepting connections. */
     void start(int eventLoops) {
+        start(eventLoops, ApiLimits.DEFAULT);
+    }
+
+    void start(int eventLoops, ApiLimits apiLimits) {
         if (!vertx.isNativeTransportEnabled()) {
             LOG.info("using the Java NIO transport because Netty's native transport cannot be loaded");
         }
+        if (config.api() != null) {
+            localApi = new LocalApi(vertx, redtier, config, apiLimits, meters);
+        }
+        if (config.hasProxy()) {
+            startProxy(eventLoops);
+        }
+        management = EventLoops.await(vertx.createHttpServer()
+                .requestHandler(
+                        new Management(redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken())
+                                .draining(localApi == null ? Management.Work.NONE : localApi))
+                .listen(config.managementPort(), config.listenHost()));
+        if (!config.hasProxy()) {
+            LOG.info("running without a proxy; health and metrics on port {}", managementPort());
+            return;
+        }
+        LOG.info(
+                "listening on {}:{} in front of {}:{}; health and metrics on port {}",
+                config.listenHost(),
+                port(),
+                config.appHost(),
+                config.appPort(),
+                managementPort());
+    }
+
+    private void startProxy(int eventLoops) {
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("redtier-limits", WORKERS);
         EventLoops.await(vertx.deployVerticle(
                 () -> {
@@ -101,27 +142,21 @@ public final class Sidecar implements AutoCloseable {
                             shedding,
                             corsMemory,
                             untrustedProxies,
-                            connectionReuse);
+                            connectionReuse,
+                            traces.forEventLoop());
                     proxyVerticles.add(proxyVerticle);
                     return proxyVerticle;
                 },
                 new DeploymentOptions().setInstances(eventLoops)));
-        management = EventLoops.await(vertx.createHttpServer()
-                .requestHandler(new Management(
-                        redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken()))
-                .listen(config.managementPort(), config.listenHost()));
-        LOG.info(
-                "listening on {}:{} in front of {}:{}; health and metrics on port {}",
-                config.listenHost(),
-                port(),
-                config.appHost(),
-                config.appPort(),
-                managementPort());
     }
 
     /** Where clients connect. */
     public int port() {
         return proxyVerticles.get(0).port();
+    }
+
+    LocalApi localApi() {
+        return localApi;
     }
 
     /** Where health and metrics are. */
@@ -133,9 +168,17 @@ public final class Sidecar implements AutoCloseable {
     @Override
     public void close() {
         ending = true;
+        long deadline = System.nanoTime() + config.drain().toNanos();
+        if (localApi != null) {
+            localApi.podTerminates();
+        }
         inFlightRequests.drainConnections();
         inFlightRequests.awaitNone(config.drain());
+        if (localApi != null) {
+            localApi.drain(deadline);
+        }
         EventLoops.await(vertx.close());
         redtier.close();
+        traces.close();
     }
 }

@@ -84,7 +84,9 @@ final class CachingWorld implements AutoCloseable {
                         SidecarConfig.AppProtocol.Http1,
                         0,
                         trustedProxies,
-                        Duration.ofSeconds(20)),
+                        Duration.ofSeconds(20),
+                        "",
+                        null),
                 Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(10)));
         sidecar.start();
         await("Redis is connected to").atMost(Duration.ofSeconds(60)).until(() -> management("/health/ready")

@@ -63,7 +63,9 @@ final class ConservationWorld implements AutoCloseable {
                 SidecarConfig.AppProtocol.Http1,
                 0,
                 List.of(),
-                Duration.ZERO);
+                Duration.ZERO,
+                "",
+                null);
         for (int i = 0; i < 2; i++) {
             Sidecar sidecar = new Sidecar(
                     config, Redtier.builder().policyDirectory(policies).commandTimeout(Duration.ofSeconds(10)));

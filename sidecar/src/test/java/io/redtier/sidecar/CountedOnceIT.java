@@ -52,7 +52,9 @@ class CountedOnceIT {
                         SidecarConfig.AppProtocol.Http1,
                         0,
                         List.of(Network.parse("127.0.0.0/8")),
-                        Duration.ZERO),
+                        Duration.ZERO,
+                        "",
+                        null),
                 workload());
         sidecar.start();
         library = workload().build();

@@ -42,7 +42,9 @@ class EndingIT {
                 SidecarConfig.AppProtocol.Http1,
                 0,
                 List.of(),
-                Duration.ofSeconds(1)));
+                Duration.ofSeconds(1),
+                "",
+                null));
         sidecar.start();
     }
 

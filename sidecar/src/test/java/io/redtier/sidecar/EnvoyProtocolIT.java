@@ -208,7 +208,9 @@ class EnvoyProtocolIT {
                 SidecarConfig.AppProtocol.H2c,
                 0,
                 List.of(),
-                Duration.ZERO);
+                Duration.ZERO,
+                "",
+                null);
         try (Sidecar sidecar = new Sidecar(
                 config,
                 Redtier.builder().document(world.documents.ofWorkload("api")).commandTimeout(Duration.ofSeconds(10)))) {

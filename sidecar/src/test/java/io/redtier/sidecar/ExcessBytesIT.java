@@ -66,7 +66,9 @@ class ExcessBytesIT {
                 SidecarConfig.AppProtocol.Http1,
                 0,
                 List.of(),
-                Duration.ofMillis(1)));
+                Duration.ofMillis(1),
+                "",
+                null));
     }
 
     @AfterEach

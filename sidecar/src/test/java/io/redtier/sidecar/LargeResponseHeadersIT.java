@@ -143,7 +143,9 @@ class LargeResponseHeadersIT {
                 SidecarConfig.AppProtocol.H2c,
                 0,
                 List.of(),
-                Duration.ofMillis(1));
+                Duration.ofMillis(1),
+                "",
+                null);
         try (Sidecar sidecar = new Sidecar(config, Redtier.builder().document(world.document()))) {
             sidecar.start();
 

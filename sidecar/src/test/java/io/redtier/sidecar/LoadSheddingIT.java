@@ -114,7 +114,16 @@ class LoadSheddingIT {
                 .join()
                 .actualPort();
         SidecarConfig config = new SidecarConfig(
-                "127.0.0.1", 0, "127.0.0.1", port, SidecarConfig.AppProtocol.Http1, 0, List.of(), Duration.ZERO);
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                port,
+                SidecarConfig.AppProtocol.Http1,
+                0,
+                List.of(),
+                Duration.ZERO,
+                "",
+                null);
         sidecar = new Sidecar(config, Redtier.builder(), limits);
         sidecar.start();
     }

@@ -36,8 +36,8 @@ class OddAnswersIT {
     }
 
     private static Sidecar sidecar(int port, SidecarConfig.AppProtocol protocol) {
-        Sidecar started = new Sidecar(
-                new SidecarConfig("127.0.0.1", 0, "127.0.0.1", port, protocol, 0, List.of(), Duration.ofMillis(1)));
+        Sidecar started = new Sidecar(new SidecarConfig(
+                "127.0.0.1", 0, "127.0.0.1", port, protocol, 0, List.of(), Duration.ofMillis(1), "", null));
         started.start();
         return started;
     }

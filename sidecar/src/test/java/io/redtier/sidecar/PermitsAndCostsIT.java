@@ -219,7 +219,9 @@ class PermitsAndCostsIT {
                 SidecarConfig.AppProtocol.H2c,
                 0,
                 List.of(),
-                Duration.ZERO);
+                Duration.ZERO,
+                "",
+                null);
         Vertx vertx = Vertx.vertx();
         try (Sidecar sidecar = new Sidecar(
                 config, Redtier.builder().document(world.document()).commandTimeout(Duration.ofSeconds(10)))) {

@@ -5,12 +5,12 @@ import static io.redtier.sidecar.ServiceWorld.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.policy.ProbeTokens;
-import io.redtier.sidecar.check.ProbeReport;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

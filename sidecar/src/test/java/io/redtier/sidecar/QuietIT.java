@@ -40,7 +40,8 @@ class QuietIT {
                 0,
                 List.of(),
                 Duration.ofSeconds(1),
-                token));
+                token,
+                null));
         sidecar.start();
     }
 

@@ -71,7 +71,9 @@ class SidecarIT {
                         SidecarConfig.AppProtocol.Http1,
                         0,
                         trusted,
-                        Duration.ofSeconds(20)),
+                        Duration.ofSeconds(20),
+                        "",
+                        null),
                 Redtier.builder().document(document()).commandTimeout(Duration.ofSeconds(5)));
         started.start();
         return started;

@@ -20,7 +20,9 @@ public final class Sidecars {
                         SidecarConfig.AppProtocol.Http1,
                         0,
                         List.of(),
-                        Duration.ofSeconds(5)),
+                        Duration.ofSeconds(5),
+                        "",
+                        null),
                 policies);
         sidecar.start();
         return sidecar;

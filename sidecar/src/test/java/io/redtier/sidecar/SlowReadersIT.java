@@ -69,7 +69,9 @@ class SlowReadersIT {
                 SidecarConfig.AppProtocol.Http1,
                 0,
                 List.of(),
-                Duration.ofSeconds(1)));
+                Duration.ofSeconds(1),
+                "",
+                null));
         sidecar.start();
     }
 

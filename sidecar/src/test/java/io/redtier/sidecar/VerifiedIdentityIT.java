@@ -64,7 +64,9 @@ class VerifiedIdentityIT {
                         SidecarConfig.AppProtocol.Http1,
                         0,
                         List.of(),
-                        Duration.ofSeconds(1)),
+                        Duration.ofSeconds(1),
+                        "",
+                        null),
                 Redtier.builder().document(document).commandTimeout(Duration.ofSeconds(10)));
         sidecar.start();
         String token = KEY.sign(payload("'sub': 'first'"));

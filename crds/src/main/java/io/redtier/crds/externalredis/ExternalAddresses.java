@@ -15,8 +15,9 @@ public final class ExternalAddresses {
     public static List<String> endpoints(ExternalRedisSpec spec) {
         int usual = spec.getMode() == Mode.Sentinel ? RedisPorts.SENTINEL : RedisPorts.REDIS;
         return spec.getEndpoints().stream()
-                .map(endpoint -> endpoint.getHost() + ":"
-                        + Optional.ofNullable(endpoint.getPort()).orElse(usual))
+                .map(endpoint -> join(
+                        endpoint.getHost(),
+                        Optional.ofNullable(endpoint.getPort()).orElse(usual)))
                 .toList();
     }
 
@@ -28,8 +29,14 @@ public final class ExternalAddresses {
                 .toList();
     }
 
+    /** Returns {@code host:port}, with an IPv6 address in brackets, as URIs and policy documents require. */
+    public static String join(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** Returns the host of an address, without brackets. */
     public static String host(String address) {
-        return address.substring(0, address.lastIndexOf(':'));
+        return address.substring(0, address.lastIndexOf(':')).replace("[", "").replace("]", "");
     }
 
     public static int port(String address) {

@@ -13,6 +13,9 @@ public class GatewayStatus {
     @JsonPropertyDescription("Host name of the rate limit service, for example redtier-ratelimit.shop.svc.")
     private String host;
 
+    @JsonPropertyDescription("DNS domain of the Kubernetes cluster, which completes host. Absent before version 1.0.0.")
+    private String clusterDomain;
+
     @JsonPropertyDescription("Port of the HTTP check, for Traefik, nginx, Caddy and Envoy's ext_authz.")
     private Integer httpPort;
 

@@ -33,6 +33,11 @@ public class PolicyStatus {
             "The address of the rate limit service that gateways call. Only for a RateLimitPolicy that targets routes.")
     private GatewayStatus gateway;
 
+    @JsonPropertyDescription(
+            "Whether the policy is accepted for each Gateway, as Gateway API defines it. A target without a known parent is "
+                    + "its own ancestor. At most 16 entries, and only for a RateLimitPolicy that targets routes.")
+    private List<AncestorStatus> ancestors;
+
     @JsonPropertyDescription("How many instances have loaded the published revision.")
     private InstancesStatus instances;
 

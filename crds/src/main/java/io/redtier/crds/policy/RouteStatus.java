@@ -16,6 +16,9 @@ public class RouteStatus {
     @JsonPropertyDescription("Name of the route.")
     private String name;
 
+    @JsonPropertyDescription("The targeted rule or listener. Absent if the policy targets the whole route.")
+    private String sectionName;
+
     @JsonPropertyDescription("The first 16 host names of the route. Absent if the route matches every host.")
     private List<String> hosts;
 

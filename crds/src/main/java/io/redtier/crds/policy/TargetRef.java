@@ -48,6 +48,10 @@ import lombok.Data;
                 "!has(self.selector) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)",
         message = "an empty selector would match every pod; set matchLabels to the labels of the workload's pods",
         fieldPath = ".selector")
+@ValidationRule(
+        value = "!has(self.sectionName) || (self.group == 'gateway.networking.k8s.io' && !has(self.selector))",
+        message = "sectionName applies only to an HTTPRoute, GRPCRoute or Gateway; remove sectionName",
+        fieldPath = ".sectionName")
 @Data
 public class TargetRef {
 
@@ -73,6 +77,13 @@ public class TargetRef {
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)
     private String name;
+
+    @JsonPropertyDescription(
+            "Restricts a RateLimitPolicy to one named rule of an HTTPRoute or GRPCRoute, or to one listener of a Gateway. "
+                    + "Default: the whole target.")
+    @Size(min = 1, max = 253)
+    @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
+    private String sectionName;
 
     @JsonPropertyDescription(
             "Label selector for the workload's pods, as in the workload's spec.selector. Only for workloads outside the "

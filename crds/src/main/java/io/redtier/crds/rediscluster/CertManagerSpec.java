@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.redtier.crds.SecretRef;
 import lombok.Data;
 
 /** Certificates from cert-manager. */
@@ -16,11 +17,15 @@ public class CertManagerSpec {
     private IssuerRef issuerRef;
 
     @JsonPropertyDescription(
-            "Common name of the certificate, for issuers that require one, such as Vault and Venafi. Default: none.")
+            "Common name of the certificate, for issuers that require one, such as SelfSigned, Vault and Venafi. Default: none.")
     @Size(min = 1, max = 64)
     private String commonName;
 
     @JsonPropertyDescription(
             "Algorithm and size of the private key, for issuers that restrict key types. Default: ECDSA-256.")
     private CertificateKeyType keyType;
+
+    @JsonPropertyDescription("A Secret with the root CA as ca.crt, for issuers that provide only an intermediate CA or"
+            + " no CA. It is trusted in addition to the issuer's ca.crt. Default: none.")
+    private SecretRef caSecretRef;
 }

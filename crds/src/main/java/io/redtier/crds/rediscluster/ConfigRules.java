@@ -26,6 +26,13 @@ public final class ConfigRules {
             "['include', 'loadmodule', 'rename-command', 'enable-protected-configs', 'enable-debug-command',"
                     + " 'enable-module-command']";
 
+    private static final String TLS_LIST = "['tls-protocols', 'tls-ciphers', 'tls-ciphersuites']";
+    private static final String TLS_TUNING_LIST =
+            "['tls-prefer-server-ciphers', 'tls-session-caching', 'tls-session-cache-size', 'tls-session-cache-timeout']";
+
+    /** The directives of {@link #FAMILIES} that {@code spec.config} may hold, because the operator never sets them. */
+    public static final List<String> TLS_TUNING = names(TLS_TUNING_LIST);
+
     public static final List<String> OF_MEMORY = names(MEMORY_LIST);
     public static final List<String> OF_PERSISTENCE = names(PERSISTENCE_LIST);
     public static final List<String> OF_AUTH = names(AUTH_LIST);
@@ -45,9 +52,14 @@ public final class ConfigRules {
             PERSISTENCE_LIST + FIRST + "' is set by spec.persistence; remove it from config'";
     static final String AUTH = "!" + AUTH_LIST + NONE;
     static final String AUTH_MESSAGE = AUTH_LIST + FIRST + "' is set by spec.auth; remove it from config'";
-    static final String OWNED = "!" + OWNED_LIST + NONE + " && !self.exists(d, d.matches('" + FAMILIES + "'))";
-    static final String OWNED_MESSAGE = "(" + OWNED_LIST + ".filter(d, d in self) + self.filter(d, d.matches('"
-            + FAMILIES + "')))[0] + ' is managed by the operator; remove it from config'";
+    static final String TLS = "!" + TLS_LIST + NONE;
+    static final String TLS_MESSAGE = "tls-protocols, tls-ciphers and tls-ciphersuites are set by spec.tls.minVersion"
+            + " and spec.tls.cipherSuites; use these fields, and remove the directive from config";
+    private static final String IN_FAMILY =
+            "d.matches('" + FAMILIES + "') && !(d in " + TLS_LIST + ") && !(d in " + TLS_TUNING_LIST + ")";
+    static final String OWNED = "!" + OWNED_LIST + NONE + " && !self.exists(d, " + IN_FAMILY + ")";
+    static final String OWNED_MESSAGE = "(" + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY
+            + "))[0] + ' is managed by the operator; remove it from config'";
     static final String DANGEROUS = "!" + DANGEROUS_LIST + NONE;
     static final String DANGEROUS_MESSAGE = DANGEROUS_LIST + FIRST
             + "' is not allowed, because it could run code or bypass security controls; remove it from config'";

@@ -11,8 +11,9 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
-import java.util.Map;
 import lombok.Data;
+import lombok.EqualsAndHashCode;
+import lombok.ToString;
 
 /** Clients outside Kubernetes. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -21,8 +22,20 @@ import lombok.Data;
         message = "sourceRanges applies only to type LoadBalancer; remove sourceRanges, and restrict clients with a "
                 + "firewall if needed",
         fieldPath = ".sourceRanges")
+@ValidationRule(
+        value = "!has(self.loadBalancerClass) || self.type == 'LoadBalancer'",
+        message = "loadBalancerClass applies only to type LoadBalancer; remove it",
+        fieldPath = ".loadBalancerClass")
+@ValidationRule(
+        value = "!has(self.externalTrafficPolicy) || self.externalTrafficPolicy != 'Local' || self.type != 'NodePort'"
+                + " || has(self.host)",
+        message = "with Local, only Kubernetes nodes that run a gateway pod accept connections; set host to an address"
+                + " that leads to these nodes",
+        fieldPath = ".externalTrafficPolicy")
 @Data
-public class ExternalAccessSpec {
+@EqualsAndHashCode(callSuper = true)
+@ToString(callSuper = true)
+public class ExternalAccessSpec extends ServiceSettings {
 
     @JsonPropertyDescription(
             "LoadBalancer: clients connect to the address of a cloud load balancer. NodePort: clients connect to "
@@ -43,10 +56,18 @@ public class ExternalAccessSpec {
             message = "use only a host name or IP address, without a port or redis://, such as redis.example.com")
     private String host;
 
-    @JsonPropertyDescription(
-            "Annotations to add to the Service, for example to configure a cloud load balancer. Default: none.")
-    @Size(max = 32)
-    private Map<String, @Size(max = 4096) String> annotations;
+    @JsonPropertyDescription("The load balancer controller that implements the Service, such as service.k8s.aws/nlb."
+            + " To change it, also delete the Service. Default: the default controller of the Kubernetes cluster.")
+    @Size(min = 1, max = 317)
+    private String loadBalancerClass;
+
+    @JsonPropertyDescription("Cluster: a Kubernetes node forwards connections to any gateway pod. Local: only to the"
+            + " gateway pods on that node. Default: Cluster.")
+    private ExternalTrafficPolicy externalTrafficPolicy;
+
+    @JsonPropertyDescription("Fixed node ports, which must be in the node port range of the Kubernetes cluster."
+            + " Default: Kubernetes chooses each port.")
+    private NodePortsSpec nodePorts;
 
     @JsonPropertyDescription(
             "Client networks that the load balancer allows, in CIDR notation, such as 203.0.113.0/24. Default: all networks.")

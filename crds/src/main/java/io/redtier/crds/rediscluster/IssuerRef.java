@@ -14,7 +14,8 @@ import lombok.Data;
 @Data
 public class IssuerRef {
 
-    @JsonPropertyDescription("Name of the issuer. The issuer must provide ca.crt with its certificates.")
+    @JsonPropertyDescription(
+            "Name of the issuer. The issuer must provide the root CA as ca.crt, unless caSecretRef is set.")
     @Required
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)

@@ -47,7 +47,8 @@ public class MaintenanceWindowSpec {
 
     @JsonPropertyDescription(
             "Whether Redis is automatically upgraded during the window to the minor version that the ConfigMap "
-                    + "redtier-versions, in the operator's namespace, lists for spec.version. Default: false.")
+                    + "redtier-versions, in the operator's namespace, lists for spec.server and spec.version. It has no effect "
+                    + "with spec.image. Default: false.")
     @Default("false")
     private Boolean autoMinorUpgrade;
 }

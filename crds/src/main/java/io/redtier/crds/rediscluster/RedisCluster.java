@@ -51,6 +51,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
         message = "source can be removed only after the promotion; set spec.source.promote first, or delete the"
                 + " RedisCluster to cancel the copy",
         fieldPath = ".spec.source")
+@ValidationRule(value = ServerRules.TO_VALKEY, message = ServerRules.TO_VALKEY_MESSAGE, fieldPath = ".spec.server")
+@ValidationRule(value = ServerRules.TO_REDIS, message = ServerRules.TO_REDIS_MESSAGE, fieldPath = ".spec.server")
 public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;

@@ -11,6 +11,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import java.util.List;
 import java.util.Map;
 import lombok.Data;
 
@@ -18,7 +19,15 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.version) != has(self.image)",
-        message = "set exactly one of version (for example \"8.2\", which runs the image redis:8.2) and image")
+        message = "set exactly one of version (for example \"8.8\", which runs the image redis:8.8) and image")
+@ValidationRule(
+        value = "!has(self.server) || !has(self.image)",
+        message = "server has no effect with image; remove server, or replace image with version",
+        fieldPath = ".server")
+@ValidationRule(
+        value = "!has(self.server) || self.server != 'Valkey' || !has(self.version) || !self.version.startsWith('7.')",
+        message = "use a Valkey version of 8.0 or later, for example \"9.1\"",
+        fieldPath = ".version")
 @ValidationRule(
         value = "self.mode != 'Sentinel' || self.replicas >= 1",
         message = "Sentinel mode requires at least 1 replica to fail over to; set replicas: 2",
@@ -106,6 +115,24 @@ import lombok.Data;
         value = "!has(self.source) || !has(self.restoreFrom)",
         message = "the copy of the source would replace the restored data; remove either source or restoreFrom",
         fieldPath = ".source")
+@ValidationRule(
+        value = "self.mode != 'Standalone' || !has(self.replicaReads) || self.replicaReads == 'AnyZone'",
+        message = "Standalone mode has no replicas; remove replicaReads, or use Sentinel or Cluster mode",
+        fieldPath = ".replicaReads")
+@ValidationRule(
+        value = "!has(self.services) || ((!has(self.services.read) || self.mode != 'Cluster')"
+                + " && (!has(self.services.sentinel) || self.mode == 'Sentinel'))",
+        message = "Cluster mode has no read Service, and only Sentinel mode has a sentinel Service; remove the settings"
+                + " of the missing Service",
+        fieldPath = ".services")
+@ValidationRule(
+        value = "!has(self.externalAccess) || !has(self.externalAccess.nodePorts) || self.mode == 'Sentinel'"
+                + " || !(has(self.externalAccess.nodePorts.sentinel) || has(self.externalAccess.nodePorts.firstSentinelPod)"
+                + " || (self.mode == 'Cluster' ? has(self.externalAccess.nodePorts.read)"
+                + " : has(self.externalAccess.nodePorts.firstRedisPod)))",
+        message = "Standalone mode has only the ports redis and read, and Cluster mode only redis and firstRedisPod;"
+                + " remove the other ports",
+        fieldPath = ".externalAccess.nodePorts")
 @Data
 public class RedisClusterSpec {
 
@@ -115,7 +142,7 @@ public class RedisClusterSpec {
 
     /** Told of {@code image}. */
     public static final String IMAGE =
-            "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis:8.2.1";
+            "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis:8.8.0";
 
     @JsonPropertyDescription(
             "Standalone: one Redis node without failover. Sentinel: one primary with replicas and automatic failover."
@@ -130,24 +157,36 @@ public class RedisClusterSpec {
                             + "self + ' and migrate the data'")
     private Mode mode;
 
+    // No default in the schema: the field is not allowed together with image.
+    @JsonPropertyDescription("The product that version refers to: Redis or Valkey. Changing it starts a rolling update,"
+            + " and is rejected if the new server cannot read the data. Not allowed with image. Default: Redis.")
+    private Server server;
+
     @JsonPropertyDescription(
-            "Redis version, 7.0 or later, such as \"8.2\" or \"8.2.1\". The pods run the image redis:<version>. Set "
-                    + "either this field or image.")
+            "Version of the server, such as \"8.8\" or \"8.8.0\": Redis 7.0 or later, or Valkey 8.0 or"
+                    + " later. The pods run the image redis:<version> or valkey/valkey:<version>. Set either this field or image.")
     @Size(max = 16)
     @ValidationRule(
             value = "self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')",
-            message =
-                    "use a quoted Redis version of 7.0 or later, for example \"8.2\" or \"8.2.1\"; for Valkey or another "
-                            + "registry, set image instead")
+            message = "use a quoted version of 7.0 or later, for example \"8.8\" or \"8.8.0\"; for another tag or "
+                    + "registry, set image instead")
     private String version;
 
     @JsonPropertyDescription("Container image of Redis 7.0 or later, or of Valkey 8.0 or later, such as "
-            + "registry.example.com/redis:8.2.1. Set either this field or version.")
+            + "registry.example.com/redis:8.8.0. Set either this field or version.")
     @Size(min = 1, max = 512)
     @ValidationRule(
             value = "self.matches('^[^[:space:]]*$') && !self.contains('://')",
             message = RedisClusterSpec.IMAGE)
     private String image;
+
+    @JsonPropertyDescription("The modules of the image to load, in this order. An empty list loads none. Changing the"
+            + " list starts a rolling update. Default: all modules of the image, without arguments.")
+    @Size(max = 16)
+    @ValidationRule(
+            value = "self.all(m, self.exists_one(other, other.name == m.name))",
+            message = "a module can be loaded only once; remove the duplicate")
+    private List<ModuleSpec> modules;
 
     @JsonPropertyDescription(
             "Number of shards (primaries). Required in Cluster mode, and at least 3. When the number changes, the "
@@ -212,6 +251,7 @@ public class RedisClusterSpec {
             value = ConfigRules.AUTH,
             message = "one of these directives is set by spec.auth; remove it from config",
             messageExpression = ConfigRules.AUTH_MESSAGE)
+    @ValidationRule(value = ConfigRules.TLS, message = ConfigRules.TLS_MESSAGE)
     @ValidationRule(
             value = ConfigRules.OWNED,
             message = "one of these directives is managed by the operator; remove it from config",
@@ -281,6 +321,15 @@ public class RedisClusterSpec {
 
     @JsonPropertyDescription("Exposes Redis to clients outside Kubernetes. Default: not exposed.")
     private ExternalAccessSpec externalAccess;
+
+    @JsonPropertyDescription("Labels, annotations, IP families and traffic distribution of each Service. Changing"
+            + " them does not restart Redis. Default: the defaults of Kubernetes.")
+    private ServicesSpec services;
+
+    @JsonPropertyDescription("AnyZone: reads are spread over all replicas. PreferSameZone: the read Service and caches"
+            + " with readFrom: PreferReplica use the replicas in the client's zone, or all replicas if that zone has"
+            + " none. Default: AnyZone.")
+    private ReplicaReads replicaReads;
 
     @JsonPropertyDescription(
             "Prometheus metrics for each Redis node. redis_exporter runs in separate pods, so enabling it does not "

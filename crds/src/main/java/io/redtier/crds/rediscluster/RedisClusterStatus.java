@@ -68,7 +68,10 @@ public class RedisClusterStatus {
     @LabelSelector
     private String selector;
 
-    @JsonPropertyDescription("Redis version that the primary runs.")
+    @JsonPropertyDescription("The product that the primary runs, or last ran: Redis or Valkey.")
+    private Server server;
+
+    @JsonPropertyDescription("Version of Redis or Valkey that the primary runs, or last ran.")
     private String version;
 
     @JsonPropertyDescription("Addresses for clients.")

@@ -16,6 +16,9 @@ public class UpdateStatus {
     @JsonPropertyDescription("The value of spec.version when the upgrade was chosen.")
     private String from;
 
+    @JsonPropertyDescription("Valkey if spec.server was Valkey when the upgrade was chosen, and absent otherwise.")
+    private Server server;
+
     @JsonPropertyDescription(
             "Updating, Done or TakenBack. TakenBack means that the upgrade was rolled back: the pods failed with the "
                     + "version in the field refused, and run the version in the field version again.")

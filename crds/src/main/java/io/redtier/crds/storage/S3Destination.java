@@ -65,4 +65,12 @@ public class S3Destination {
     @JsonPropertyDescription(
             "Secret with the CA of the storage's certificate as ca.crt. Default: public CAs are trusted.")
     private SecretRef caSecretRef;
+
+    @JsonPropertyDescription("ID, ARN or alias of the KMS key with which the storage encrypts new backups (SSE-KMS). A"
+            + " restore does not need this field. Default: the default encryption of the bucket.")
+    @Size(min = 1, max = 2048)
+    @ValidationRule(
+            value = "self.matches('^[!-~]*$')",
+            message = "use the ID, ARN or alias of the key, without spaces, such as alias/redis-backups")
+    private String kmsKeyId;
 }

@@ -1,10 +1,7 @@
 package io.redtier.operator.acl;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.redtier.runtime.protocol.Sha256;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -59,12 +56,7 @@ public record AclUser(String name, String passwordHash, List<String> rules) {
 
     /** SHA-256 of a password, in hexadecimal digits. */
     public static String hash(String password) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Sha256.hex(password);
     }
 
     /**

@@ -2,14 +2,14 @@ package io.redtier.operator.acl;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.conditions.FeatureConditions.PasswordSecretsAllowed;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.crds.rediscluster.UserSpec;
 import io.redtier.operator.UseConsent;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,11 +23,6 @@ import java.util.stream.Stream;
  * Pure.
  */
 public final class PasswordConsent {
-
-    /** In every status that an operator has written who asks for consent. */
-    public static final String TYPE = "PasswordSecretsAllowed";
-    /** Also the reason of an Event. */
-    public static final String MISSING = "SecretNotAllowed";
 
     private PasswordConsent() {}
 
@@ -71,10 +66,8 @@ public final class PasswordConsent {
                 .distinct()
                 .collect(Collectors.joining(" "));
         return names.isEmpty()
-                ? StatusCondition.isTrue(TYPE, "Allowed", "no Secret referenced by spec.auth lacks the opt-in label")
-                : StatusCondition.isFalse(
-                        TYPE,
-                        MISSING,
+                ? PasswordSecretsAllowed.ALLOWED.with("no Secret referenced by spec.auth lacks the opt-in label")
+                : PasswordSecretsAllowed.SECRET_NOT_ALLOWED.with(
                         "Secrets in spec.auth lack the opt-in label; the previous Secrets stay in use. Run: "
                                 + UseConsent.command(
                                         "secret", names, cluster.getMetadata().getNamespace()));
@@ -85,7 +78,8 @@ public final class PasswordConsent {
         Optional<RedisClusterStatus> status = Optional.ofNullable(cluster.getStatus());
         List<Condition> conditions =
                 status.map(RedisClusterStatus::getConditions).orElse(List.of());
-        return conditions.isEmpty() || Conditions.find(conditions, TYPE).isPresent()
+        return conditions.isEmpty()
+                        || PasswordSecretsAllowed.TYPE.findIn(conditions).isPresent()
                 ? status.map(RedisClusterStatus::getUnlabelledPasswords).orElse(List.of())
                 : references(cluster).map(PasswordConsent::entry).toList();
     }

@@ -26,11 +26,6 @@ public record UserRemoval(Instant since, long generation, Set<String> moved) {
         moved = Set.copyOf(moved);
     }
 
-    /** Of policies that are gone. */
-    public UserRemoval(Instant since, long generation) {
-        this(since, generation, Set.of());
-    }
-
     /**
      * Reads what {@link #text()} and {@link #movedText()} wrote; empty if the first is something else.
      *

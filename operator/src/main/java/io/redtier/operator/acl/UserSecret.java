@@ -1,14 +1,13 @@
 package io.redtier.operator.acl;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redtier.crds.ClusterKind;
 import io.redtier.operator.Labels;
+import io.redtier.operator.OwnerReferences;
+import io.redtier.operator.SecretData;
 import io.redtier.runtime.document.Workload;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,12 +66,7 @@ public final class UserSecret {
                 .addToLabels(Labels.COMPONENT, component)
                 .addToLabels(Labels.CLUSTER, name)
                 .addToAnnotations(WORKLOAD, workload.namespace() + "/" + workload.kind() + "/" + workload.name())
-                .withOwnerReferences(new OwnerReferenceBuilder()
-                        .withApiVersion(cluster.getApiVersion())
-                        .withKind(cluster.getKind())
-                        .withName(cluster.getMetadata().getName())
-                        .withUid(cluster.getMetadata().getUid())
-                        .build())
+                .withOwnerReferences(OwnerReferences.to(cluster))
                 .endMetadata()
                 .withType("Opaque")
                 .withData(data(user))
@@ -83,11 +77,11 @@ public final class UserSecret {
     public static Map<String, String> data(AclUser user) {
         return Map.of(
                 NAME,
-                encoded(user.name()),
+                SecretData.encode(user.name()),
                 HASH,
-                encoded(user.passwordHash()),
+                SecretData.encode(user.passwordHash()),
                 RULES,
-                encoded(String.join("\n", user.rules())));
+                SecretData.encode(String.join("\n", user.rules())));
     }
 
     /** The same for a user that is to go when the instances of its workload do without it. */
@@ -131,18 +125,10 @@ public final class UserSecret {
         return !data.keySet().containsAll(List.of(NAME, HASH, RULES))
                 ? Optional.empty()
                 : Optional.of(new AclUser(
-                                decoded(data.get(NAME)),
-                                decoded(data.get(HASH)),
-                                decoded(data.get(RULES)).lines().toList()))
+                                SecretData.decode(data.get(NAME)),
+                                SecretData.decode(data.get(HASH)),
+                                SecretData.decode(data.get(RULES)).lines().toList()))
                         .filter(user -> user.name().matches(AclUser.PREFIX + "app[.][a-z0-9.-]+")
                                 && user.passwordHash().matches("[0-9a-f]{64}"));
-    }
-
-    private static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String decoded(String text) {
-        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
     }
 }

@@ -1,9 +1,12 @@
 package io.redtier.operator.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
+import io.redtier.crds.conditions.SharedConditions.Reconciling;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
-import io.redtier.operator.status.Conditions;
+import io.redtier.operator.DaemonThreads;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,17 +73,12 @@ public class NamespaceLimitsCache {
         return status != null
                 && Objects.equals(
                         status.getObservedGeneration(), cluster.getMetadata().getGeneration())
-                && isTrue(status, "Ready")
-                && isTrue(status, "ConfigurationApplied")
-                && !isTrue(status, "Reconciling")
+                && Ready.TYPE.isTrueIn(status.getConditions())
+                && ConfigurationApplied.TYPE.isTrueIn(status.getConditions())
+                && !Reconciling.TYPE.isTrueIn(status.getConditions())
                 && status.getConditions().stream()
-                        .noneMatch(condition -> PodAdmission.REJECTED.equals(condition.getReason()));
-    }
-
-    private static boolean isTrue(RedisClusterStatus status, String type) {
-        return Conditions.find(status.getConditions(), type)
-                .filter(condition -> "True".equals(condition.getStatus()))
-                .isPresent();
+                        .noneMatch(condition ->
+                                ConfigurationApplied.POD_REJECTED.name().equals(condition.getReason()));
     }
 
     private CompletableFuture<NamespaceLimits> load(String namespace, Duration valid) {
@@ -99,8 +97,6 @@ public class NamespaceLimitsCache {
     }
 
     private static void start(Runnable read) {
-        Thread thread = new Thread(read, "namespace-limits");
-        thread.setDaemon(true);
-        thread.start();
+        new DaemonThreads("namespace-limits").newThread(read).start();
     }
 }

@@ -16,9 +16,6 @@ import java.util.Optional;
 /** Asks the API server whether it would admit a pod of a StatefulSet. Creates nothing. Stateless. */
 public final class PodAdmission {
 
-    /** The reason of every condition that quotes the rejection of a pod. */
-    public static final String REJECTED = "PodRejected";
-
     /** A dry run delays the repairs of the same reconciliation. The next reconciliation repeats it anyway. */
     private static final int TIMEOUT_MILLIS = 5_000;
 

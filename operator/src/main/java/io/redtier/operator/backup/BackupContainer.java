@@ -1,10 +1,7 @@
 package io.redtier.operator.backup;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -18,16 +15,19 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.storage.BackupDestination;
 import io.redtier.crds.storage.S3Destination;
 import io.redtier.operator.Labels;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.Amounts;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.image.ImageSettings;
+import io.redtier.operator.image.ProgramConfiguration;
 import io.redtier.operator.image.SidecarImage;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;
+import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import io.redtier.runtime.document.AddressRule;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -95,8 +95,7 @@ final class BackupContainer {
                         s3().map(S3Destination::getServiceAccountName).orElse(null))
                 .withImagePullSecrets(Stream.concat(
                                 Stream.ofNullable(dataPod.getImagePullSecrets()).flatMap(List::stream),
-                                settings.imagePullSecrets().orElse(List.of()).stream()
-                                        .map(LocalObjectReference::new))
+                                SidecarImage.pullSecrets(settings).stream())
                         .distinct()
                         .toList())
                 .withInitContainers(before)
@@ -110,12 +109,7 @@ final class BackupContainer {
 
     /** Nobody else's data is in the way, and none of it stays. */
     private static Volume withOwnData(Volume volume) {
-        return volume.getName().equals(ClusterNames.DATA_VOLUME)
-                ? new VolumeBuilder()
-                        .withName(volume.getName())
-                        .withEmptyDir(new EmptyDirVolumeSource())
-                        .build()
-                : volume;
+        return volume.getName().equals(ClusterNames.DATA_VOLUME) ? PodSpecs.emptyDir(volume.getName()) : volume;
     }
 
     /** The container of Redis as data pods have it. */
@@ -162,7 +156,7 @@ final class BackupContainer {
                 .filter(mount -> FILES.contains(mount.getName()))
                 .toList());
         storageVolumes()
-                .forEach(volume -> mounts.add(PodSpecs.mount(
+                .forEach(volume -> mounts.add(PodParts.mount(
                         volume.getName(),
                         volume.getName().equals(STORAGE) ? STORAGE_PATH : AUTHORITY_PATH,
                         volume.getName().equals(STORAGE) ? null : Boolean.TRUE)));
@@ -175,7 +169,7 @@ final class BackupContainer {
                         "-jar",
                         "/deployments/sidecar.jar",
                         command)
-                .withEnv(environment(Serialization.asJson(configuration)))
+                .withEnv(environment(command, Serialization.asJson(configuration)))
                 .withVolumeMounts(mounts)
                 .withResources(resources)
                 .build();
@@ -200,23 +194,19 @@ final class BackupContainer {
                         .anyMatch(mount -> mount.getMountPath().equals(TlsDirectives.DIRECTORY));
     }
 
-    private List<EnvVar> environment(String configuration) {
-        List<EnvVar> all = new ArrayList<>();
-        all.add(new EnvVar("REDTIER_BACKUP", configuration, null));
+    private List<EnvVar> environment(String command, String configuration) {
+        Optional<String> encryption = s3().map(S3Destination::getKmsKeyId)
+                .filter(key -> command.equals(BackupJob.CONTAINER))
+                .map(key -> "s3.kmsKeyId");
+        List<EnvVar> all =
+                new ArrayList<>(ProgramConfiguration.environment("REDTIER_BACKUP", configuration, encryption));
+        all.addAll(TlsPolicy.jvmEnvironment(cluster));
         all.add(new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null));
         settings.egress().ifPresent(rule -> all.add(new EnvVar(AddressRule.VARIABLE, rule, null)));
         s3().map(S3Destination::getSecretRef).ifPresent(secret -> {
             all.add(new EnvVar("AWS_EC2_METADATA_DISABLED", "true", null));
-            CREDENTIALS.forEach(name -> all.add(new EnvVarBuilder()
-                    .withName(name)
-                    .withNewValueFrom()
-                    .withNewSecretKeyRef()
-                    .withName(secret.getName())
-                    .withKey(name)
-                    .withOptional(name.equals("AWS_SESSION_TOKEN"))
-                    .endSecretKeyRef()
-                    .endValueFrom()
-                    .build()));
+            CREDENTIALS.forEach(name ->
+                    all.add(PodParts.fromSecret(name, secret.getName(), name, name.equals("AWS_SESSION_TOKEN"))));
         });
         return all;
     }
@@ -235,12 +225,7 @@ final class BackupContainer {
                     .build());
         }
         return s3().map(S3Destination::getCaSecretRef).stream()
-                .map(secret -> new VolumeBuilder()
-                        .withName(AUTHORITY)
-                        .withNewSecret()
-                        .withSecretName(secret.getName())
-                        .endSecret()
-                        .build())
+                .map(secret -> PodParts.secretVolume(AUTHORITY, secret.getName()))
                 .toList();
     }
 
@@ -256,6 +241,9 @@ final class BackupContainer {
         storage.put("endpoint", s3.getEndpoint());
         storage.put("region", s3.getRegion());
         storage.put("pathStyle", Optional.ofNullable(s3.getPathStyle()).orElse(s3.getEndpoint() != null));
+        if (s3.getKmsKeyId() != null) {
+            storage.put("kmsKeyId", s3.getKmsKeyId());
+        }
         if (s3.getCaSecretRef() != null) {
             storage.put("authority", AUTHORITY_PATH + "/ca.crt");
         }

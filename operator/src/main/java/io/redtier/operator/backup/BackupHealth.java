@@ -1,17 +1,13 @@
 package io.redtier.operator.backup;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-import static io.redtier.operator.status.StatusCondition.isUnknown;
-
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.conditions.FeatureConditions.BackupHealthy;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BackupScheduleStatus;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.schedule.CronSchedule;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,14 +18,6 @@ import java.util.Optional;
 
 /** Condition BackupHealthy: whether there is a backup of the last time that one was due. Pure. */
 final class BackupHealth {
-
-    static final String TYPE = "BackupHealthy";
-
-    static final String OVERDUE = "Overdue";
-
-    static final String INVALID = "ScheduleInvalid";
-    private static final String SUSPENDED = "Suspended";
-    private static final String NOT_DUE = "NotDueYet";
 
     private BackupHealth() {}
 
@@ -45,9 +33,7 @@ final class BackupHealth {
         Optional<RedisBackup> good = lastGood(all);
         String last = good.map(BackupHealth::describe).orElse("none");
         if (Boolean.TRUE.equals(spec.getSuspend())) {
-            return isUnknown(
-                    TYPE,
-                    SUSPENDED,
+            return BackupHealthy.SUSPENDED.with(
                     "spec.backup.suspend is set, so no backups are scheduled; last successful backup: " + last);
         }
         Duration window = Durations.parse(spec.getWindow());
@@ -57,17 +43,13 @@ final class BackupHealth {
                 expected.filter(due -> !due.isBefore(since(cluster, now))).isPresent();
         if (good.filter(backup -> !isDue || !Retention.startedAt(backup).isBefore(expected.get()))
                 .isPresent()) {
-            return isTrue(TYPE, "Verified", last);
+            return BackupHealthy.VERIFIED.with(last);
         }
         if (!isDue) {
-            return isUnknown(
-                    TYPE,
-                    NOT_DUE,
+            return BackupHealthy.NOT_DUE_YET.with(
                     "the first backup is scheduled for " + schedule.next(now).orElse(now));
         }
-        return isFalse(
-                TYPE,
-                OVERDUE,
+        return BackupHealthy.OVERDUE.with(
                 "no backup has succeeded since " + expected.get() + "; last successful backup: " + last
                         + lastFailure(all).map(why -> ". Last failure: " + why).orElse(""));
     }
@@ -98,12 +80,14 @@ final class BackupHealth {
             return same ? Instant.parse(recorded.getSince()) : now;
         }
         // Nothing is recorded while no schedule is in effect, nor by versions before 0.3.
-        return Conditions.find(cluster.getStatus().getConditions(), TYPE)
-                .map(before -> switch (before.getReason()) {
-                    case NOT_DUE -> Instant.parse(before.getLastTransitionTime());
-                    case SUSPENDED, INVALID -> now;
-                    default -> Instant.parse(cluster.getMetadata().getCreationTimestamp());
-                })
+        return BackupHealthy.TYPE
+                .findIn(cluster.getStatus().getConditions())
+                .filter(before ->
+                        !BackupHealthy.SUSPENDED.matches(before) && !BackupHealthy.SCHEDULE_INVALID.matches(before))
+                .map(before -> Instant.parse(
+                        BackupHealthy.NOT_DUE_YET.matches(before)
+                                ? before.getLastTransitionTime()
+                                : cluster.getMetadata().getCreationTimestamp()))
                 .orElse(now);
     }
 

@@ -3,7 +3,6 @@ package io.redtier.operator.backup;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -192,12 +191,8 @@ public final class BackupJob {
                 .filter(variable -> variable.getValueFrom() == null
                         || variable.getValueFrom().getResourceFieldRef() == null)
                 .toList());
-        environment.add(new EnvVarBuilder()
-                .withName("SHARDS")
-                .withValue(String.valueOf(shards))
-                .build());
-        environment.add(
-                new EnvVarBuilder().withName("STORE").withValue("$(POD_IP)").build());
+        environment.add(PodSpecs.value("SHARDS", String.valueOf(shards)));
+        environment.add(PodSpecs.value("STORE", "$(POD_IP)"));
         return new ContainerBuilder(redis)
                 .withName(VERIFIER)
                 .withRestartPolicy("Always") // a sidecar, which ends with the other one

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.redtier.crds.SecretRef;
 import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.conditions.BackupConditions.Verified;
+import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -43,14 +45,14 @@ final class BackupPlan {
     /** What keeps a backup from being begun now; it is tried again until its time is over. */
     static final class Obstacle extends Exception {
         private static final long serialVersionUID = 1;
-        private final String reason;
+        private final transient Reason reason;
 
-        Obstacle(String reason, String message) {
+        Obstacle(Reason reason, String message) {
             super(message);
             this.reason = reason;
         }
 
-        String reason() {
+        Reason reason() {
             return reason;
         }
     }
@@ -98,7 +100,7 @@ final class BackupPlan {
         }
         if (cluster.getSpec().getBackup() == null) {
             throw new Obstacle(
-                    "DestinationMissing",
+                    Verified.DESTINATION_MISSING,
                     "the backup has no destination; recreate the RedisBackup with "
                             + "spec.destination, or set spec.backup.destination in the RedisCluster");
         }
@@ -143,13 +145,13 @@ final class BackupPlan {
         HasMetadata object = objects.apply(type, name);
         if (object == null) {
             throw new Obstacle(
-                    kind + "Missing",
+                    Verified.TYPE.reason(kind + "Missing").orElseThrow(),
                     "destination: there is no " + kind + " " + name + " in namespace " + namespace
                             + "; create it, and allow its use: " + consent);
         }
         if (!UseConsent.isGiven(object)) {
             throw new Obstacle(
-                    kind + "NotAllowed",
+                    Verified.TYPE.reason(kind + "NotAllowed").orElseThrow(),
                     "destination: the " + kind + " " + name
                             + " has no opt-in label for this use; a user who can edit it can add the label: "
                             + consent);
@@ -167,7 +169,7 @@ final class BackupPlan {
                                 Collectors.toList()));
         if (!isWhole(cluster) || shards.isEmpty()) {
             throw new Obstacle(
-                    "NotReady",
+                    Verified.NOT_READY,
                     "the RedisCluster is incomplete, or its slots are being migrated; see: kubectl describe rdc "
                             + cluster.getMetadata().getName());
         }
@@ -175,7 +177,7 @@ final class BackupPlan {
         for (Map.Entry<Integer, List<NodeStatus>> shard : shards.entrySet()) {
             NodeStatus node = source(cluster, shard.getValue())
                     .orElseThrow(() -> new Obstacle(
-                            "NoReplica",
+                            Verified.NO_REPLICA,
                             (cluster.getSpec().getMode() == Mode.Cluster ? "in shard " + shard.getKey() + ", " : "")
                                     + "no replica is ready, and backups are taken from replicas"));
             sources.add(new Source(

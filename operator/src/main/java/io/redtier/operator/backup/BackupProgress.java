@@ -1,8 +1,8 @@
 package io.redtier.operator.backup;
 
 import io.redtier.crds.backup.BackupPhase;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.status.GitOpsConditions;
-import io.redtier.operator.status.StatusCondition;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,14 @@
 package io.redtier.operator.backup;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.backup.BackedUpCluster;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupSpec;
+import io.redtier.crds.conditions.FeatureConditions.BackupHealthy;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BackupScheduleStatus;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.LastBackupStatus;
@@ -19,7 +20,6 @@ import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.schedule.CronSchedule;
 import io.redtier.operator.status.ServerRefusal;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.Durations;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -30,13 +30,6 @@ import java.util.Optional;
 
 /** Creates the RedisBackups that are due, and says whether there is a good one. Thread-safe. */
 public final class BackupSchedule {
-
-    /** Whether there is a backup of the last time that one was due. */
-    public static final String CONDITION = BackupHealth.TYPE;
-
-    /** The reasons of that condition for which a person has to do something. */
-    public static final List<String> PROBLEMS =
-            List.of(BackupHealth.OVERDUE, BackupHealth.INVALID, "DefinitionMissing", "NotAllowed");
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
 
@@ -88,23 +81,23 @@ public final class BackupSchedule {
                     BackupHealth.lastGood(all).map(BackupSchedule::last).orElse(null),
                     BackupHealth.inEffect(cluster, now).orElse(null));
         } catch (IllegalArgumentException e) {
-            return failed(BackupHealth.INVALID, e.getMessage());
+            return failed(BackupHealthy.SCHEDULE_INVALID, e.getMessage());
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return failed(
-                        "DefinitionMissing",
+                        BackupHealthy.DEFINITION_MISSING,
                         "the RedisBackup CRD is not installed; install the CRDs of "
                                 + "this version (kubectl apply -f crds)");
             }
             // Else the next look will tell.
             return ServerRefusal.is(e)
-                    ? failed("NotAllowed", "backups cannot be managed: " + ServerRefusal.advice(e))
+                    ? failed(BackupHealthy.NOT_ALLOWED, "backups cannot be managed: " + ServerRefusal.advice(e))
                     : before;
         }
     }
 
-    private static Report failed(String reason, String message) {
-        return new Report(Optional.of(isFalse(BackupHealth.TYPE, reason, message)), null, null);
+    private static Report failed(Reason reason, String message) {
+        return new Report(Optional.of(reason.with(message)), null, null);
     }
 
     static List<RedisBackup> of(RedisCluster cluster, KubernetesClient client) {

@@ -1,12 +1,10 @@
 package io.redtier.operator.backup;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.redtier.crds.backup.BackupPhase;
-import io.redtier.operator.admission.PodAdmission;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.crds.conditions.BackupConditions.Verified;
+import io.redtier.crds.conditions.StatusCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +12,6 @@ import java.util.stream.Stream;
 
 /** How far a Job is that has made no backup yet, or why it will make none. Immutable; built by pure functions. */
 record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String> detail) {
-
-    /** The condition of a RedisBackup. */
-    static final String VERIFIED = "Verified";
 
     /** Of the container that loads a backup: one may be chance. */
     private static final int RESTARTS = 2;
@@ -36,9 +31,7 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
     JobProgress rejected(String message) {
         return new JobProgress(
                 phase == BackupPhase.Failed ? phase : BackupPhase.Pending,
-                isFalse(
-                        VERIFIED,
-                        PodAdmission.REJECTED,
+                Verified.POD_REJECTED.with(
                         message + ". Change spec.backup.resources, spec.backup.verifyResources or the rule"),
                 Optional.empty());
     }
@@ -52,11 +45,9 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
         return new JobProgress(
                 stored ? BackupPhase.Verifying : BackupPhase.Running,
                 stored
-                        ? isFalse(
-                                VERIFIED,
-                                "Verifying",
+                        ? Verified.VERIFYING.with(
                                 "all snapshots are stored; a test restore is counting their keys" + trouble)
-                        : isFalse(VERIFIED, "Running", "snapshots are being stored" + trouble),
+                        : Verified.RUNNING.with("snapshots are being stored" + trouble),
                 snapshots.map(SnapshotProgress::text));
     }
 
@@ -68,20 +59,15 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                         && "True".equals(condition.getStatus()))
                 .findFirst();
         return end.map(condition -> "DeadlineExceeded".equals(condition.getReason())
-                ? isFalse(
-                        VERIFIED,
-                        "TooLate",
+                ? Verified.TOO_LATE.with(
                         "the backup did not finish within " + job.getSpec().getActiveDeadlineSeconds() / 60
                                 + " minutes and was aborted; increase spec.backup.window"
                                 + words.map(why -> ". Last error: " + why).orElse(""))
-                : isFalse(
-                        VERIFIED,
-                        "BackupFailed",
-                        words.orElseGet(
-                                () -> "the backup pods were deleted or reported no error; see: kubectl describe job "
-                                        + job.getMetadata().getName() + " -n "
-                                        + job.getMetadata().getNamespace()
-                                        + ", and create another RedisBackup")));
+                : Verified.BACKUP_FAILED.with(words.orElseGet(
+                        () -> "the backup pods were deleted or reported no error; see: kubectl describe job "
+                                + job.getMetadata().getName() + " -n "
+                                + job.getMetadata().getNamespace()
+                                + ", and create another RedisBackup")));
     }
 
     /** The one that stores waits for the one that loads, which can't say that it was killed. */
@@ -90,10 +76,8 @@ record JobProgress(BackupPhase phase, StatusCondition condition, Optional<String
                 .findFirst()
                 .filter(run -> Optional.ofNullable(run.getRestartCount()).orElse(0) >= RESTARTS)
                 .map(run -> run.getLastState().getTerminated())
-                .map(end -> isFalse(
-                        VERIFIED,
-                        "NotLoaded",
-                        "the Redis that verifies the backup keeps exiting (" + end.getReason()
+                .map(end ->
+                        Verified.NOT_LOADED.with("the Redis that verifies the backup keeps exiting (" + end.getReason()
                                 + ", exit code " + end.getExitCode()
                                 + "); if it lacks memory, raise spec.backup.verifyResources.limits.memory"));
     }

@@ -1,7 +1,5 @@
 package io.redtier.operator.backup;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -12,17 +10,15 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.redtier.crds.conditions.FeatureConditions.BackupRestored;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.DefaultRequests;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
-import io.redtier.operator.rediscluster.resources.PodSpecs;
-import io.redtier.operator.status.StatusCondition;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -72,17 +68,14 @@ final class RdbRestore {
     static Optional<StatusCondition> failure(String words) {
         Matcher reason = WITH_REASON.matcher(words);
         return reason.matches()
-                ? Optional.of(isFalse(RestoreReconciler.TYPE, reason.group(1), reason.group(2)))
+                ? BackupRestored.TYPE.reason(reason.group(1)).map(known -> known.with(reason.group(2)))
                 : Optional.empty();
     }
 
     /** Returns the ConfigMap that keeps a later restore pod from serving other files; empty for a backup with a manifest. */
     static Optional<ConfigMap> accepted(RedisCluster cluster, String summary) {
         return group(FINGERPRINT, summary).map(fingerprint -> new ConfigMapBuilder()
-                .withMetadata(OwnedMetadata.of(cluster, configMap(cluster), RestoreServer.COMPONENT))
-                .editMetadata()
-                .withOwnerReferences(OwnedMetadata.owner(cluster))
-                .endMetadata()
+                .withMetadata(OwnedMetadata.withOwner(cluster, configMap(cluster), RestoreServer.COMPONENT))
                 .addToData(KEY, fingerprint)
                 .build());
     }
@@ -106,7 +99,8 @@ final class RdbRestore {
         Container redis = new ContainerBuilder(
                         BackupJob.verify(tool.redis(), 0, resources(cluster, tool, bytes, limits)))
                 // Not in the ConfigMap of the Redis pods, which have no use for it. Kubernetes turns $$ into $.
-                .withCommand("/bin/sh", "-c", script().replace("$", "$$"))
+                .withCommand(
+                        "/bin/sh", "-c", ConfigurationMap.script("check-rdb.sh").replace("$", "$$"))
                 .addToEnv(new EnvVar("MODE", mode, null), new EnvVar(BYTES, String.valueOf(bytes), null))
                 .build();
         Container server = sharing(tool.container(RestoreServer.CONTAINER, configuration, given))
@@ -124,7 +118,7 @@ final class RdbRestore {
     }
 
     private static ContainerBuilder sharing(Container container) {
-        return new ContainerBuilder(container).addToVolumeMounts(PodSpecs.mount("run", "/run/redtier", null));
+        return new ContainerBuilder(container).addToVolumeMounts(PodParts.mount("run", "/run/redtier", null));
     }
 
     /** Returns the resources of a Redis container, with disk space for one file instead of that container's own. */
@@ -138,13 +132,5 @@ final class RdbRestore {
                 BackupJob.withRoomFor(bytes, redis),
                 cluster.getSpec().getResources(),
                 DefaultRequests.fallback(cluster, limits));
-    }
-
-    private static String script() {
-        try (InputStream in = RdbRestore.class.getResourceAsStream("/redtier/rediscluster/check-rdb.sh")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the operator's own script check-rdb.sh cannot be read", e);
-        }
     }
 }

@@ -1,8 +1,6 @@
 package io.redtier.operator.backup;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -26,6 +24,8 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupStatus;
+import io.redtier.crds.conditions.BackupConditions.Verified;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.FailedCreates;
@@ -37,7 +37,6 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ServerRefusal;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,9 +133,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                         null,
                         backup,
                         BackupPhase.Failed,
-                        isFalse(
-                                JobProgress.VERIFIED,
-                                "ResultUnknown",
+                        Verified.RESULT_UNKNOWN.with(
                                 "this RedisBackup was restored without a result, and does not run again; create a new RedisBackup"));
     }
 
@@ -160,7 +157,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         try {
             if (cluster == null) {
                 throw new Obstacle(
-                        "ClusterNotFound", "there is no RedisCluster " + name + " in namespace " + namespace);
+                        Verified.CLUSTER_NOT_FOUND, "there is no RedisCluster " + name + " in namespace " + namespace);
             }
             StatefulSet redis = client.apps()
                     .statefulSets()
@@ -168,7 +165,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                     .withName(ClusterNames.primary(cluster))
                     .get();
             if (redis == null) {
-                throw new Obstacle("NotReady", "the RedisCluster has no nodes yet");
+                throw new Obstacle(Verified.NOT_READY, "the RedisCluster has no nodes yet");
             }
             return begin(backup, cluster, redis);
         } catch (Obstacle e) {
@@ -178,10 +175,8 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                     backup.getStatus(),
                     backup,
                     late ? BackupPhase.Failed : BackupPhase.Pending,
-                    isFalse(
-                            JobProgress.VERIFIED,
-                            e.reason(),
-                            e.getMessage() + (late ? ". Gave up after " + limit.toMinutes() + " minutes" : "")));
+                    e.reason()
+                            .with(e.getMessage() + (late ? ". Gave up after " + limit.toMinutes() + " minutes" : "")));
         }
     }
 
@@ -197,7 +192,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                 backup.getStatus(),
                 backup,
                 BackupPhase.Running,
-                isFalse(JobProgress.VERIFIED, "Running", "storing snapshots of " + sources));
+                Verified.RUNNING.with("storing snapshots of " + sources));
         status.setStartedAt(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
         status.setMode(cluster.getSpec().getMode());
         status.setShards(order.sources().size());
@@ -220,7 +215,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                             .build())
                     .serverSideApply();
         } catch (KubernetesClientException e) {
-            throw new Obstacle("JobRefused", "the backup Job cannot be created: " + ServerRefusal.advice(e));
+            throw new Obstacle(Verified.JOB_REFUSED, "the backup Job cannot be created: " + ServerRefusal.advice(e));
         }
         return status;
     }
@@ -234,7 +229,8 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         // Its pod has no access to places where earlier ones may be.
         List<RedisBackup> here = others(backup).stream()
                 .filter(other -> other.getStatus() != null
-                        && spec.getDestination().equals(other.getStatus().getDestination()))
+                        && Retention.isSamePlace(
+                                spec.getDestination(), other.getStatus().getDestination()))
                 .filter(BackupPlan::ownsFiles)
                 .toList();
         return Retention.expired(here, spec.getRetention(), clock.instant()).stream()
@@ -275,7 +271,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                     null,
                     backup,
                     BackupPhase.Pending,
-                    isFalse(JobProgress.VERIFIED, "Replanning", "the backup starts again because " + change.get()));
+                    Verified.REPLANNING.with("the backup starts again because " + change.get()));
         }
         JobProgress progress = JobProgress.of(
                 job,
@@ -297,10 +293,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                 before,
                 backup,
                 BackupPhase.Succeeded,
-                isTrue(
-                        JobProgress.VERIFIED,
-                        "Loaded",
-                        "the backup was verified by a test restore: " + summary.keys() + " keys"));
+                Verified.LOADED.with("the backup was verified by a test restore: " + summary.keys() + " keys"));
         status.setKeys(summary.keys());
         status.setSize(BackupSummary.size(summary.storedBytes()));
         status.setReadableBy(summary.readableBy());
@@ -335,12 +328,9 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
     }
 
     private void report(RedisBackup backup, RedisBackupStatus status) {
-        String reason = status.getConditions().get(0).getReason();
-        String message = status.getConditions().get(0).getMessage();
-        if (status.getPhase() == BackupPhase.Succeeded) {
-            events.normal(backup, reason, message);
-        } else {
-            events.warning(backup, reason, message);
-        }
+        Condition verified = status.getConditions().get(0);
+        Verified.TYPE
+                .reason(verified.getReason())
+                .ifPresent(reason -> events.record(backup, reason.asEvent(), verified.getMessage()));
     }
 }

@@ -9,9 +9,6 @@ import java.util.Optional;
 /** Decides whether the nodes of a new RedisCluster can hold a backup. Pure. */
 public final class RestoreCapacity {
 
-    /** Reason of the condition Restored. */
-    public static final String TOO_LARGE = "TooLarge";
-
     /** The recorded memory includes buffers of clients and replicas, which are not restored. */
     private static final double MARGIN = 1.1;
 
@@ -31,10 +28,7 @@ public final class RestoreCapacity {
         }
         return Optional.of(shortage(Math.max(backup.usedMemory(), afterMerging(cluster, backup)), limit)
                 + (afterMerging(cluster, backup) > 0 ? ", or set spec.shards to " + backup.shards() : "")
-                + ". To restore anyway and let Redis evict keys: kubectl annotate rdc "
-                + cluster.getMetadata().getName()
-                + " -n " + cluster.getMetadata().getNamespace() + " --overwrite " + ClusterSpec.APPROVE + "="
-                + approval);
+                + ". To restore anyway and let Redis evict keys: " + ClusterSpec.approvalCommand(cluster, approval));
     }
 
     /** Returns whether Redis has to evict keys of the backup. */

@@ -1,8 +1,5 @@
 package io.redtier.operator.backup;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,6 +9,9 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.conditions.FeatureConditions.BackupRestored;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RestoreSpec;
 import io.redtier.crds.rediscluster.RestoredStatus;
@@ -26,10 +26,8 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.status.ServerRefusal;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,18 +35,6 @@ import java.util.Optional;
  * each fetches its part before Redis starts. Stateless.
  */
 public final class RestoreReconciler {
-
-    public static final String TYPE = "Restored";
-
-    private static final String UNUSABLE = "BackupUnusable";
-    static final String UNREADABLE = "BackupUnreadable";
-    static final String OTHER_MODE = "OtherMode";
-    private static final String BLOCKED = "Blocked";
-    private static final String NOT_RESTORED = "NotRestored";
-
-    /** The reasons for which a person has to do something. */
-    public static final List<String> PROBLEMS =
-            List.of(UNUSABLE, UNREADABLE, OTHER_MODE, RestoreCapacity.TOO_LARGE, NOT_RESTORED, BLOCKED);
 
     private final ImageSettings settings;
     private final Clock clock;
@@ -82,7 +68,7 @@ public final class RestoreReconciler {
         }
         if (ClusterSpec.isPaused(cluster)) {
             return new Restored(
-                    Optional.of(isFalse(TYPE, "Paused", "spec.paused is set; remove it to resume the restore")),
+                    Optional.of(BackupRestored.PAUSED.with("spec.paused is set; remove it to resume the restore")),
                     before);
         }
         if (Restoration.isUnderWay(cluster)) {
@@ -90,9 +76,7 @@ public final class RestoreReconciler {
         }
         if (before == null) {
             return new Restored(
-                    Optional.of(isFalse(
-                            TYPE,
-                            NOT_RESTORED,
+                    Optional.of(BackupRestored.NOT_RESTORED.with(
                             "an older operator version created this RedisCluster without restoring the backup; "
                                     + "delete the RedisCluster and its volumes, and create it again")),
                     null);
@@ -120,14 +104,15 @@ public final class RestoreReconciler {
     /** Replaces a report of progress by what keeps the data pods from starting. */
     private static Restored withBlocker(Restored progress, ClusterState state) {
         if (progress.condition()
-                .filter(condition -> PROBLEMS.contains(condition.reason()))
+                .flatMap(condition -> BackupRestored.TYPE.reason(condition.reason()))
+                .flatMap(Reason::event)
                 .isPresent()) {
             return progress;
         }
         return state.error()
                 .map(BlockingError::message)
                 .or(() -> state.rollout().rollingUpdate().troubles().stream().findFirst())
-                .map(why -> new Restored(Optional.of(isFalse(TYPE, BLOCKED, why)), progress.status()))
+                .map(why -> new Restored(Optional.of(BackupRestored.BLOCKED.with(why)), progress.status()))
                 .orElse(progress);
     }
 
@@ -160,7 +145,7 @@ public final class RestoreReconciler {
         try {
             source = source(cluster, client);
         } catch (IllegalStateException e) {
-            return new Restored(Optional.of(isFalse(TYPE, UNUSABLE, e.getMessage())), before);
+            return new Restored(Optional.of(BackupRestored.BACKUP_UNUSABLE.with(e.getMessage())), before);
         }
         Optional<StatefulSet> redis =
                 ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class)).stream()
@@ -168,7 +153,7 @@ public final class RestoreReconciler {
                         .findFirst();
         if (redis.isEmpty()) {
             return new Restored(
-                    Optional.of(isFalse(TYPE, "Waiting", "waiting for the Redis pods to be created")), before);
+                    Optional.of(BackupRestored.WAITING.with("waiting for the Redis pods to be created")), before);
         }
         PodWords pods = new PodWords(client.pods()
                 .inNamespace(cluster.getMetadata().getNamespace())
@@ -180,8 +165,8 @@ public final class RestoreReconciler {
         Optional<String> rejected = deploy(cluster, redis.get(), source, rdbBytes, client);
         if (rejected.isPresent()) {
             return new Restored(
-                    Optional.of(isFalse(
-                            TYPE, BLOCKED, "the pod that reads the backup cannot be created: " + rejected.get())),
+                    Optional.of(BackupRestored.BLOCKED.with(
+                            "the pod that reads the backup cannot be created: " + rejected.get())),
                     before);
         }
         if (before == null) {
@@ -201,10 +186,9 @@ public final class RestoreReconciler {
                                 rdbBytes > 0 && BackupSummary.parse(words).isEmpty()))
                 .or(pods::obstacle);
         return new Restored(
-                Optional.of(failure.map(why -> isFalse(TYPE, UNREADABLE, why + ". The operator retries automatically"))
-                        .orElseGet(() -> isFalse(
-                                TYPE,
-                                "Loading",
+                Optional.of(failure.map(why ->
+                                BackupRestored.BACKUP_UNREADABLE.with(why + ". The operator retries automatically"))
+                        .orElseGet(() -> BackupRestored.LOADING.with(
                                 "the pods are loading " + before.getKeys() + " keys from " + before.getPath()))),
                 before);
     }
@@ -260,11 +244,9 @@ public final class RestoreReconciler {
 
     private static StatusCondition done(RestoredStatus restored) {
         if (restored.getPath() == null) {
-            return isTrue(TYPE, "Restored", "the backup was restored before this RedisCluster was re-created");
+            return BackupRestored.RESTORED.with("the backup was restored before this RedisCluster was re-created");
         }
-        return isTrue(
-                TYPE,
-                "Restored",
+        return BackupRestored.RESTORED.with(
                 Boolean.TRUE.equals(restored.getExceedsMemory())
                         ? "the backup " + restored.getPath() + " was loaded, but its " + restored.getKeys()
                                 + " keys exceed spec.memory, so Redis evicts some of them"

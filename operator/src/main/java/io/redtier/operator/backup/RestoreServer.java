@@ -54,10 +54,7 @@ public final class RestoreServer {
         BackupContainer tool = new BackupContainer(cluster, redis, destination, settings, limits);
         Map<String, Object> configuration = Map.of("path", path);
         return new DeploymentBuilder()
-                .withMetadata(OwnedMetadata.of(cluster, ClusterNames.restore(cluster), COMPONENT))
-                .editMetadata()
-                .withOwnerReferences(OwnedMetadata.owner(cluster))
-                .endMetadata()
+                .withMetadata(OwnedMetadata.withOwner(cluster, ClusterNames.restore(cluster), COMPONENT))
                 .withNewSpec()
                 .withReplicas(1)
                 .withNewStrategy()
@@ -82,10 +79,7 @@ public final class RestoreServer {
     /** The Service by which data pods find it. */
     public static Service service(RedisCluster cluster) {
         return new ServiceBuilder()
-                .withMetadata(OwnedMetadata.of(cluster, ClusterNames.restore(cluster), COMPONENT))
-                .editMetadata()
-                .withOwnerReferences(OwnedMetadata.owner(cluster))
-                .endMetadata()
+                .withMetadata(OwnedMetadata.withOwner(cluster, ClusterNames.restore(cluster), COMPONENT))
                 .withNewSpec()
                 .withSelector(selector(cluster))
                 .addNewPort()

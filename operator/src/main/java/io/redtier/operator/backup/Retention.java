@@ -1,8 +1,10 @@
 package io.redtier.operator.backup;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.RetentionSpec;
+import io.redtier.crds.storage.BackupDestination;
 import io.redtier.runtime.document.Durations;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,6 +38,19 @@ final class Retention {
                 .sorted(Comparator.comparing(Retention::startedAt))
                 .limit(AT_ONCE)
                 .toList();
+    }
+
+    /** Returns whether a pod for {@code current} can delete the files in {@code earlier}. Deleting needs no KMS key. */
+    static boolean isSamePlace(BackupDestination current, BackupDestination earlier) {
+        return earlier != null && withoutKey(current).equals(withoutKey(earlier));
+    }
+
+    private static BackupDestination withoutKey(BackupDestination destination) {
+        BackupDestination copy = Serialization.unmarshal(Serialization.asJson(destination), BackupDestination.class);
+        if (copy.getS3() != null) {
+            copy.getS3().setKmsKeyId(null);
+        }
+        return copy;
     }
 
     /** Failed ones that say nothing any more, since a later one is good. */

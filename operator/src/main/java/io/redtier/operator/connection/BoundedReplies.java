@@ -1,49 +1,54 @@
 package io.redtier.operator.connection;
 
-import java.io.FilterInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * Bounds the replies of a server: fails when one is larger, deeper or slower than any that is asked for. Jedis makes
- * room for as much as a server announces, and waits for as long as something comes; a Redis belongs to those who
- * may start pods there, and must not be able to fill the memory of the operator or to keep its threads. Follows the
- * <a href="https://redis.io/docs/latest/develop/reference/protocol-spec/">protocol</a> as far as that needs. Not
- * thread-safe.
+ * Passes on a stream of RESP2 replies, and fails if a reply is too large, too deep or too slow. Jedis allocates as much
+ * memory as a server announces, and waits for as long as bytes arrive. A tenant's Redis must not be able to exhaust the
+ * operator's memory or threads that way. Not thread-safe.
  */
-final class BoundedReplies extends FilterInputStream {
+final class BoundedReplies extends InputStream {
+    private static final int MAX_DEPTH = 16;
+    private static final int MAX_LINE_BYTES = 64 << 10;
 
-    private static final int DEEPEST = 16;
-    /** What a reference takes, and the least that stands behind one. */
-    private static final int BYTES_OF_ELEMENT = 20;
-    /** Lines are numbers, or texts of a sentence. */
-    private static final int LONGEST_LINE = 64 << 10;
+    /** The size of a reference and of the smallest object. */
+    private static final int ELEMENT_BYTES = 20;
 
-    private final long largest;
-    private final long longest;
-    /** How many values are still to come on each level; the first one holds one reply. */
-    private final long[] awaited = new long[DEEPEST];
+    private final InputStream in;
+    private final long maxBytes;
+    private final Duration timeout;
+    private final boolean shortens;
+    private final ByteBuffer received = ByteBuffer.allocate(8192).limit(0);
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+    /** The number of outstanding values on each level. Level 0 holds one reply, and -1 is between replies. */
+    private final long[] outstanding = new long[MAX_DEPTH];
 
     private int level = -1;
     private long size;
     private long begun;
-    /** Bytes of a text that are still to come, with the end of its line. */
-    private long text;
-    /** The sign with which a value begins; 0 between two values. */
-    private int kind;
 
-    private int inLine;
-    private long number;
+    /** Checked bytes that the caller has not read yet. */
+    private ByteBuffer ready = ByteBuffer.allocate(0);
+
+    /** The rest of the current bulk string, including its line break. */
+    private long stringBytes;
 
     /**
-     * @param largest bytes that a reply may take in memory
-     * @param longest from the first byte of a reply to its last
+     * @param maxBytes the memory that a reply may take
+     * @param timeout  from the first byte of a reply to its last
+     * @param shortens whether long bulk strings are delivered as {@link ShortenedStrings}
      */
-    BoundedReplies(InputStream in, long largest, Duration longest) {
-        super(in);
-        this.largest = largest;
-        this.longest = longest.toNanos();
+    BoundedReplies(InputStream in, long maxBytes, Duration timeout, boolean shortens) {
+        this.in = in;
+        this.maxBytes = maxBytes;
+        this.timeout = timeout;
+        this.shortens = shortens;
     }
 
     @Override
@@ -54,96 +59,119 @@ final class BoundedReplies extends FilterInputStream {
 
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-        int count = super.read(buffer, offset, length);
-        if (level >= 0 && System.nanoTime() - begun > longest) {
-            throw new IOException("the Redis reply took longer than "
-                    + Duration.ofNanos(longest).toSeconds() + " s");
-        }
-        int at = offset;
-        while (at < offset + count) {
-            if (text > 0) {
-                long skipped = Math.min(text, offset + count - at);
-                text -= skipped;
-                at += (int) skipped;
-                if (text == 0) {
-                    endValue();
-                }
-            } else {
-                take(buffer[at++]);
+        if (length > 0 && !ready.hasRemaining()) {
+            if (!receive()) {
+                return -1;
             }
+            ready = stringBytes > 0 ? stringPart(stringBytes) : nextLine();
         }
+        int count = Math.min(length, ready.remaining());
+        ready.get(buffer, offset, count);
         return count;
     }
 
-    private void take(byte sign) throws IOException {
-        if (kind == 0) {
-            if (level < 0) {
-                level = 0;
-                awaited[0] = 1;
-                size = 0;
-                begun = System.nanoTime();
+    /** Waits for input if there is none. Returns false if the stream has ended between two replies. */
+    private boolean receive() throws IOException {
+        if (!received.hasRemaining()) {
+            int count = in.read(received.array());
+            if (level >= 0 && count < 0) {
+                throw new EOFException("Unexpected end of stream");
             }
-            kind = sign;
-            inLine = 0;
-            number = 0;
-        } else if (sign == '\n') {
-            endLine();
-        } else {
-            if (++inLine > LONGEST_LINE) {
-                throw new IOException("a line of the Redis reply is longer than " + LONGEST_LINE + " bytes");
+            if (level >= 0 && System.nanoTime() - begun > timeout.toNanos()) {
+                throw new IOException("the Redis reply took longer than " + timeout.toSeconds() + " s");
             }
-            if (sign == '-') {
-                number = -1;
-            } else if (number >= 0 && sign >= '0' && sign <= '9') {
-                number = Math.min(10 * number + sign - '0', largest + 1);
-            }
+            received.position(0).limit(Math.max(0, count));
         }
+        return received.hasRemaining();
     }
 
-    private void endLine() throws IOException {
-        int ended = kind;
-        kind = 0;
-        switch (ended) {
-            case '$' -> {
-                if (number < 0) {
-                    endValue();
-                } else {
-                    grow(number);
-                    text = number + 2;
-                }
-            }
-            case '*' -> open(number);
-            case '+', '-', ':' -> {
-                grow(inLine);
-                endValue();
-            }
-            // Jedis would read on after what RESP3 may send unasked, for as long as it comes.
-            default -> throw new IOException("the reply is not valid RESP2");
-        }
-    }
-
-    private void open(long elements) throws IOException {
-        if (elements <= 0) {
+    /** Takes received bytes of the current bulk string. The result is valid until more input is received. */
+    private ByteBuffer stringPart(long maxLength) {
+        ByteBuffer part = received.slice(received.position(), (int) Math.min(maxLength, received.remaining()));
+        received.position(received.position() + part.remaining());
+        stringBytes -= part.remaining();
+        if (stringBytes == 0) {
             endValue();
-            return;
         }
-        grow(elements * BYTES_OF_ELEMENT);
-        if (++level == DEEPEST) {
-            throw new IOException("the Redis reply is nested deeper than " + DEEPEST + " levels");
+        return part;
+    }
+
+    private ByteBuffer nextLine() throws IOException {
+        if (level < 0) {
+            level = 0;
+            outstanding[0] = 1;
+            size = 0;
+            begun = System.nanoTime();
         }
-        awaited[level] = elements;
+        byte type = received.get(received.position());
+        // Jedis would keep reading the push messages of RESP3 for as long as they arrive.
+        if ("$*+-:".indexOf(type) < 0) {
+            throw new IOException("the reply is not valid RESP2");
+        }
+        long number = readLine();
+        if (type == '$' && number >= 0) {
+            stringBytes = number + 2;
+            if (shortens && number > ShortenedStrings.LIMIT) {
+                return shortenedString(number);
+            }
+            grow(number);
+        } else if (type == '*' && number > 0) {
+            grow(number * ELEMENT_BYTES);
+            if (++level == MAX_DEPTH) {
+                throw new IOException("the Redis reply is nested deeper than " + MAX_DEPTH + " levels");
+            }
+            outstanding[level] = number;
+        } else {
+            grow(line.size());
+            endValue();
+        }
+        return ByteBuffer.wrap(line.toByteArray());
+    }
+
+    /** Reads into {@link #line}, and returns the number in it; -1 if that is negative. */
+    private long readLine() throws IOException {
+        line.reset();
+        long number = 0;
+        for (byte next = 0; next != '\n' && receive(); line.write(next)) {
+            next = received.get();
+            if (line.size() > MAX_LINE_BYTES) {
+                throw new IOException("a line of the Redis reply is longer than " + MAX_LINE_BYTES + " bytes");
+            } else if (next == '-') {
+                number = -1;
+            } else if (number >= 0 && next >= '0' && next <= '9') {
+                number = Math.min(10 * number + next - '0', 1L << 32);
+            }
+        }
+        return number;
+    }
+
+    private ByteBuffer shortenedString(long length) throws IOException {
+        grow(ShortenedStrings.LIMIT);
+        ByteBuffer start = ByteBuffer.allocate(ShortenedStrings.LIMIT);
+        while (start.hasRemaining() && receive()) {
+            start.put(stringPart(start.remaining()));
+        }
+        while (stringBytes > 0 && receive()) {
+            stringPart(stringBytes);
+        }
+        return ShortenedStrings.encode(start.array(), length);
     }
 
     private void grow(long bytes) throws IOException {
         size += bytes;
-        if (size > largest) {
-            throw new IOException("the Redis reply is larger than " + largest + " bytes");
+        if (size > maxBytes) {
+            throw new IOException("the Redis reply is larger than " + maxBytes + " bytes");
         }
     }
 
     private void endValue() {
-        while (level >= 0 && --awaited[level] == 0) {
+        while (level >= 0 && --outstanding[level] == 0) {
             level--;
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
     }
 }

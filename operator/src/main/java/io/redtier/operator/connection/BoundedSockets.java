@@ -40,10 +40,9 @@ final class BoundedSockets extends DefaultJedisSocketFactory {
                 socket.close();
                 throw e;
             }
-            InputStream in = rules.shortensStrings()
-                    ? new ShortenedStrings(socket.getInputStream(), LONGEST_REPLY)
-                    : socket.getInputStream();
-            return new Bounded(socket, new BoundedReplies(in, LARGEST_REPLY, LONGEST_REPLY));
+            return new Bounded(
+                    socket,
+                    new BoundedReplies(socket.getInputStream(), LARGEST_REPLY, LONGEST_REPLY, rules.shortensStrings()));
         } catch (IOException e) {
             throw new JedisConnectionException(e);
         }

@@ -1,5 +1,6 @@
 package io.redtier.operator.connection;
 
+import io.redtier.crds.conditions.Reason;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Thrown when the operator must not use a server on behalf of a {@link Requester}. */
@@ -7,15 +8,15 @@ public final class ConnectionDeniedException extends JedisException {
 
     private static final long serialVersionUID = 1;
 
-    private final String reason;
+    private final transient Reason reason;
 
     /** @param reason for the condition {@code Ready} of the ExternalRedis */
-    public ConnectionDeniedException(String reason, String message) {
+    public ConnectionDeniedException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }
 
-    public String reason() {
+    public Reason reason() {
         return reason;
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.connection;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.runtime.document.AddressRule;
@@ -87,7 +88,7 @@ public class NodeConnector {
         try {
             addresses.require(address);
         } catch (AddressRule.DeniedException e) {
-            throw new ConnectionDeniedException("AddressNotAllowed", e.getMessage());
+            throw new ConnectionDeniedException(ExternalReady.ADDRESS_NOT_ALLOWED, e.getMessage());
         }
         guard.checkAddress(requester, address);
     }

@@ -9,7 +9,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * What applies to the socket of one connection.
  *
  * @param addressCheck throws a JedisException for an address that must not be used
- * @param shortensStrings whether replies pass through {@link ShortenedStrings}
+ * @param shortensStrings whether long strings arrive as {@link ShortenedStrings}
  */
 record SocketRules(Consumer<InetAddress> addressCheck, boolean shortensStrings) {
 

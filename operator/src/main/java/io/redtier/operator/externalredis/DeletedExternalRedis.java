@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.operator.DaemonThreads;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,11 +32,7 @@ final class DeletedExternalRedis extends AbstractEventSource<Void, ExternalRedis
     @Override
     public synchronized void start() {
         super.start();
-        executor = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "deleted-externalredis");
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = Executors.newSingleThreadExecutor(new DaemonThreads("deleted-externalredis"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.redtier.operator.externalredis;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisSpec;
@@ -19,7 +20,7 @@ public record ExternalNodes(Servers servers, ExternalRedisSpec spec, ExternalAcc
     /** Returns the current nodes, primaries first. Servers that are too old for policies are accepted. */
     public List<ExternalNodeStatus> discover() throws Obstacle {
         if (!access.problems().isEmpty()) {
-            throw new Obstacle("SecretMissing", access.problems().get(0));
+            throw new Obstacle(ExternalReady.SECRET_MISSING, access.problems().get(0));
         }
         return new Discovery(servers, true).nodes(spec, access);
     }

@@ -14,13 +14,14 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
+import io.redtier.crds.conditions.ConditionCatalog;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
-import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.usage.LatestUsage;
@@ -29,7 +30,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reconciles an ExternalRedis: looks at its nodes, makes the users of workloads there, and reports. */
@@ -110,20 +110,14 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
 
     private void report(ExternalRedis external, ExternalRedisStatus status, Look look) {
         if (!look.changes().isEmpty()) {
-            events.normal(external, "UsersChanged", String.join("; ", look.changes()));
+            events.record(external, ClusterEvent.USERS_CHANGED, String.join("; ", look.changes()));
         }
-        for (Condition condition : status.getConditions()) {
-            Optional<Condition> before = Optional.ofNullable(external.getStatus())
-                    .flatMap(last -> Conditions.find(last.getConditions(), condition.getType()));
-            if (before.filter(last -> last.getReason().equals(condition.getReason()))
-                    .isPresent()) {
-                continue;
-            }
-            if (condition.getStatus().equals("True") && !condition.getType().equals(EndOfSupport.TYPE)) {
-                events.normal(external, condition.getReason(), condition.getMessage());
-            } else {
-                events.warning(external, condition.getReason(), condition.getMessage());
-            }
+        List<Condition> before =
+                external.getStatus() == null ? null : external.getStatus().getConditions();
+        for (Condition condition : Conditions.withNewReason(before, status.getConditions())) {
+            ConditionCatalog.EXTERNAL_REDIS
+                    .reason(condition.getType(), condition.getReason())
+                    .ifPresent(reason -> events.record(external, reason.asEvent(), condition.getMessage()));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.redtier.operator.externalredis;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-import static io.redtier.operator.status.StatusCondition.isUnknown;
-
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
+import io.redtier.crds.conditions.ExternalRedisConditions.KeepsKeys;
+import io.redtier.crds.conditions.ExternalRedisConditions.WorkloadsIsolated;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalProperties;
 import io.redtier.crds.externalredis.ExternalRedis;
@@ -13,7 +13,7 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,10 +22,6 @@ import java.util.Optional;
 
 /** The status of an ExternalRedis. Pure. */
 final class ExternalStatus {
-
-    static final String READY = "Ready";
-    static final String ISOLATED = "WorkloadsIsolated";
-    static final String KEEPS_KEYS = "KeepsKeys";
 
     private ExternalStatus() {}
 
@@ -37,11 +33,11 @@ final class ExternalStatus {
         ExternalRedisStatus before = look.isDenied() ? new ExternalRedisStatus() : stored;
         ExternalRedisStatus status = new ExternalRedisStatus();
         boolean seen = !look.nodes().isEmpty();
-        Optional<ServerInfo> info = worst(look.infos());
+        Optional<InfoReply> info = worst(look.infos());
         status.setNodes(seen ? look.nodes() : before.getNodes());
-        status.setServer(info.map(ServerInfo::server).orElse(before.getServer()));
+        status.setServer(info.map(InfoReply::server).orElse(before.getServer()));
         status.setEvictionPolicy(
-                info.isPresent() ? info.get().evictionPolicy().orElse(null) : before.getEvictionPolicy());
+                info.isPresent() ? evictionPolicy(info.get()).orElse(null) : before.getEvictionPolicy());
         status.setAppendOnly(seen ? appendOnly(look.infos()).orElse(null) : before.getAppendOnly());
         status.setSharded(look.capabilities().map(Capabilities::sharded).orElse(before.getSharded()));
         List<String> missing =
@@ -67,31 +63,31 @@ final class ExternalStatus {
     }
 
     /** Returns a primary that evicts, or else one that does not report its policy, or else any. */
-    private static Optional<ServerInfo> worst(List<ServerInfo> infos) {
-        return infos.stream()
-                .min(Comparator.comparing((ServerInfo info) -> !info.evicts())
-                        .thenComparing(info -> info.evictionPolicy().isPresent()));
+    private static Optional<InfoReply> worst(List<InfoReply> infos) {
+        List<String> ranks = List.of("", "noeviction");
+        return infos.stream().min(Comparator.comparingInt(info -> ranks.indexOf(info.text("maxmemory_policy"))));
+    }
+
+    private static Optional<String> evictionPolicy(InfoReply info) {
+        return Optional.of(info.text("maxmemory_policy")).filter(policy -> !policy.isEmpty());
     }
 
     /** Returns false if a primary has no append-only file, and otherwise empty if a primary does not report it. */
-    private static Optional<Boolean> appendOnly(List<ServerInfo> infos) {
-        List<Optional<Boolean>> all = infos.stream().map(ServerInfo::appendOnly).toList();
-        if (all.contains(Optional.of(false))) {
+    private static Optional<Boolean> appendOnly(List<InfoReply> infos) {
+        List<String> all = infos.stream().map(info -> info.text("aof_enabled")).toList();
+        if (all.contains("0")) {
             return Optional.of(false);
         }
-        return all.contains(Optional.<Boolean>empty()) ? Optional.empty() : Optional.of(true);
+        return all.stream().allMatch("1"::equals) ? Optional.of(true) : Optional.empty();
     }
 
     private static StatusCondition ready(Look look, ExternalRedisStatus status) {
         return look.obstacle()
-                .map(obstacle -> isFalse(READY, obstacle.reason(), obstacle.getMessage()))
-                .orElseGet(() -> isTrue(
-                        READY,
-                        "Reachable",
-                        status.getServer() + " is reachable: "
-                                + count(status.getNodes(), NodeRole.Primary, "primary", "primaries")
-                                + ", " + count(status.getNodes(), NodeRole.Replica, "replica", "replicas")
-                                + silent(status.getNodes())));
+                .map(obstacle -> obstacle.reason().with(obstacle.getMessage()))
+                .orElseGet(() -> ExternalReady.REACHABLE.with(status.getServer() + " is reachable: "
+                        + count(status.getNodes(), NodeRole.Primary, "primary", "primaries")
+                        + ", " + count(status.getNodes(), NodeRole.Replica, "replica", "replicas")
+                        + silent(status.getNodes())));
     }
 
     private static String count(List<ExternalNodeStatus> nodes, NodeRole role, String one, String several) {
@@ -113,56 +109,42 @@ final class ExternalStatus {
     private static StatusCondition isolated(ExternalRedis external, WorkloadLogins logins, Look look) {
         return switch (logins) {
             case Own ->
-                isTrue(
-                        ISOLATED,
-                        "OwnUsers",
+                WorkloadsIsolated.OWN_USERS.with(
                         "each workload authenticates as a dedicated user that can access only the keys of"
                                 + " its policies");
             case None ->
-                isFalse(
-                        ISOLATED,
-                        "NoPassword",
+                WorkloadsIsolated.NO_PASSWORD.with(
                         "any client that reaches this Redis can read and change all keys; set a password on"
                                 + " the server, and set spec.auth.secretRef");
             case Shared ->
-                isFalse(
-                        ISOLATED,
-                        "SharedLogin",
-                        "all workloads share the credentials in Secret "
-                                + external.getSpec().getAuth().getSecretRef().getName()
-                                + ": each can read and change all keys of that user"
-                                + look.refusal()
-                                        .map(words -> ", because it is not allowed to create users (" + words
-                                                + "). If the server supports ACLs, grant it acl|list,"
-                                                + " acl|setuser and acl|deluser")
-                                        .orElse(""));
+                WorkloadsIsolated.SHARED_LOGIN.with("all workloads share the credentials in Secret "
+                        + external.getSpec().getAuth().getSecretRef().getName()
+                        + ": each can read and change all keys of that user"
+                        + look.refusal()
+                                .map(words -> ", because it is not allowed to create users (" + words
+                                        + "). If the server supports ACLs, grant it acl|list,"
+                                        + " acl|setuser and acl|deluser")
+                                .orElse(""));
         };
     }
 
     private static StatusCondition keepsKeys(String evictionPolicy, boolean declared) {
         if (evictionPolicy == null) {
-            return isUnknown(
-                    KEEPS_KEYS,
-                    "NotReported",
+            return KeepsKeys.NOT_REPORTED.with(
                     "the server does not report its eviction policy, so new locks, queues and write-behind caches are"
                             + " rejected; look up the policy and set spec.declared.evictionPolicy");
         }
         if (declared) {
             String source = "spec.declared.evictionPolicy is " + evictionPolicy;
             return "noeviction".equals(evictionPolicy)
-                    ? isTrue(KEEPS_KEYS, "NoEviction", source + "; the operator cannot verify this")
-                    : isFalse(
-                            KEEPS_KEYS,
-                            "MayEvict",
+                    ? KeepsKeys.NO_EVICTION.with(source + "; the operator cannot verify this")
+                    : KeepsKeys.MAY_EVICT.with(
                             source + ", so locks, queues and write-behind are rejected; use another Redis for them");
         }
         return "noeviction".equals(evictionPolicy)
-                ? isTrue(KEEPS_KEYS, "NoEviction", "no keys are evicted when memory is full, so locks are safe")
-                : isFalse(
-                        KEEPS_KEYS,
-                        "MayEvict",
-                        "maxmemory-policy is " + evictionPolicy
-                                + ": suitable for caches, but locks, queues and write-behind are rejected. Set"
-                                + " it to noeviction to use them");
+                ? KeepsKeys.NO_EVICTION.with("no keys are evicted when memory is full, so locks are safe")
+                : KeepsKeys.MAY_EVICT.with("maxmemory-policy is " + evictionPolicy
+                        + ": suitable for caches, but locks, queues and write-behind are rejected. Set"
+                        + " it to noeviction to use them");
     }
 }

@@ -1,7 +1,9 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.WorkloadLogins;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +21,7 @@ import java.util.Optional;
 record Look(
         Optional<Obstacle> obstacle,
         List<ExternalNodeStatus> nodes,
-        List<ServerInfo> infos,
+        List<InfoReply> infos,
         Optional<Capabilities> capabilities,
         Optional<WorkloadLogins> logins,
         Optional<String> refusal,
@@ -27,7 +29,7 @@ record Look(
 
     /** Returns whether the server is a RedisCluster that does not allow this ExternalRedis. */
     boolean isDenied() {
-        return obstacle.filter(found -> found.reason().equals(ManagedServers.NOT_ALLOWED))
+        return obstacle.filter(found -> found.reason() == ExternalReady.NOT_ALLOWED)
                 .isPresent();
     }
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.AccessSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -15,7 +16,7 @@ import io.redtier.operator.connection.ServerGuard;
 import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
 import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.status.Conditions;
+import io.redtier.runtime.protocol.InfoReply;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -33,14 +34,10 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class ManagedServers implements ServerGuard {
 
-    /** The reason of the condition {@code Ready}. */
-    public static final String NOT_ALLOWED = "NotAllowed";
-
     private static final Logger LOG = Logger.getLogger(ManagedServers.class);
 
     /** Every version has started Redis and the sentinels from a file that is named after the pod's UID. */
-    private static final Pattern POD_UID =
-            Pattern.compile("^config_file:.*/[0-9a-f-]{36}\\.([0-9a-f-]{36})\\.conf$", Pattern.MULTILINE);
+    private static final Pattern POD_UID = Pattern.compile("/[0-9a-f-]{36}\\.([0-9a-f-]{36})\\.conf$");
 
     private static final Duration ACCESS_VALID = Duration.ofSeconds(5);
 
@@ -68,7 +65,7 @@ public class ManagedServers implements ServerGuard {
     /** A pod that this Kubernetes cluster does not have is an ordinary server, such as the source of a standby. */
     @Override
     public void checkServer(Requester requester, String info) {
-        Matcher claim = POD_UID.matcher(info);
+        Matcher claim = POD_UID.matcher(InfoReply.parse(info).text("config_file"));
         try {
             if (claim.find()) {
                 pods.withUid(claim.group(1)).ifPresent(cluster -> require(cluster, requester));
@@ -76,7 +73,7 @@ public class ManagedServers implements ServerGuard {
         } catch (KubernetesClientException e) {
             LOG.debugf("Cannot look up the pod %s: %s", claim.group(1), e.getMessage());
             throw new ConnectionDeniedException(
-                    "Unreachable",
+                    ExternalReady.UNREACHABLE,
                     "the operator cannot check the access rules of this server, because a request to the API server"
                             + " failed; it retries automatically");
         }
@@ -87,7 +84,7 @@ public class ManagedServers implements ServerGuard {
         if (!cluster.namespace().equals(requester.namespace())
                 && !allowed.get(new Use(cluster, requester), this::isAllowed)) {
             throw new ConnectionDeniedException(
-                    NOT_ALLOWED,
+                    ExternalReady.NOT_ALLOWED,
                     "the server is a RedisCluster that does not allow namespace " + requester.namespace()
                             + (isShared(requester) ? " or the namespaces in spec.access" : "")
                             + "; ask its owner to extend spec.access.allowedNamespaces");
@@ -125,8 +122,8 @@ public class ManagedServers implements ServerGuard {
     /** Returns why an ExternalRedis must not be used at all; empty if its status does not say so. */
     public static Optional<String> denial(ExternalRedis external) {
         return Optional.ofNullable(external.getStatus())
-                .flatMap(status -> Conditions.find(status.getConditions(), ExternalStatus.READY))
-                .filter(ready -> NOT_ALLOWED.equals(ready.getReason()))
+                .flatMap(status -> ExternalReady.TYPE.findIn(status.getConditions()))
+                .filter(ExternalReady.NOT_ALLOWED::matches)
                 .map(Condition::getMessage);
     }
 }

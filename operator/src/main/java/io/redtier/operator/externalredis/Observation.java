@@ -1,5 +1,6 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
@@ -7,6 +8,7 @@ import io.redtier.crds.externalredis.OwnUsers;
 import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.runtime.protocol.InfoReply;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,11 +43,12 @@ public class Observation {
      */
     Look look(ExternalRedis external, ExternalAccess access, Collection<AclUser> wanted, Predicate<String> isGone) {
         if (!access.problems().isEmpty()) {
-            return Look.failed(new Obstacle("SecretMissing", access.problems().get(0)));
+            return Look.failed(
+                    new Obstacle(ExternalReady.SECRET_MISSING, access.problems().get(0)));
         }
         ServerUsers known = users(external);
         List<ExternalNodeStatus> nodes = new ArrayList<>();
-        List<ServerInfo> infos = new ArrayList<>();
+        List<InfoReply> infos = new ArrayList<>();
         List<String> changes = new ArrayList<>();
         Optional<WorkloadLogins> logins = Optional.empty();
         Optional<String> refusal = Optional.empty();
@@ -55,7 +58,7 @@ public class Observation {
                 boolean primary = node.getRole() == NodeRole.Primary;
                 try (Jedis jedis = servers.open(Discovery.data(node.getAddress(), access))) {
                     if (primary) {
-                        infos.add(ServerInfo.parse(jedis.info()));
+                        infos.add(InfoReply.parse(jedis.info()));
                     }
                     if (logins.isEmpty()) {
                         refusal = mayMakeUsers(external, access) ? known.refusal(jedis) : Optional.empty();
@@ -81,7 +84,8 @@ public class Observation {
             return new Look(Optional.of(e), List.of(), List.of(), Optional.empty(), Optional.empty(), refusal, changes);
         } catch (JedisException e) {
             return new Look(
-                    Optional.of(new Obstacle("Refused", "a Redis node denies the operator access: " + e.getMessage())),
+                    Optional.of(new Obstacle(
+                            ExternalReady.REFUSED, "a Redis node denies the operator access: " + e.getMessage())),
                     List.of(),
                     List.of(),
                     Optional.empty(),
@@ -97,7 +101,7 @@ public class Observation {
         return logins.filter(WorkloadLogins.Own::equals)
                 .flatMap(any -> refusal)
                 .map(words -> new Obstacle(
-                        "UsersRefused",
+                        ExternalReady.USERS_REFUSED,
                         "the operator's Redis user is not allowed to create users for workloads (" + words
                                 + "); grant it acl|list, acl|setuser and acl|deluser, or set auth:"
                                 + " {ownUsers: Never}"));

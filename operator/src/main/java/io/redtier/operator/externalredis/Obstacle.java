@@ -1,22 +1,24 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.crds.conditions.Reason;
+
 /** Why an ExternalRedis can't be used as its spec says. */
 public final class Obstacle extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    private final String reason;
+    private final transient Reason reason;
 
     /**
      * @param reason of the condition
      * @param message what is wrong, and what to write instead
      */
-    public Obstacle(String reason, String message) {
+    public Obstacle(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }
 
-    public String reason() {
+    public Reason reason() {
         return reason;
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.operator.externalredis.Servers.Target;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -19,26 +20,27 @@ final class Refusals {
         String field = target.loginField();
         if (words.startsWith("NOAUTH")) {
             return new Obstacle(
-                    "PasswordNeeded",
+                    ExternalReady.PASSWORD_NEEDED,
                     target.address() + " requires a password; set " + field
                             + ": {name: SECRET}, a Secret with the key password");
         }
         if (words.startsWith("WRONGPASS") || words.contains("invalid password")) {
             return new Obstacle(
-                    "WrongPassword",
+                    ExternalReady.WRONG_PASSWORD,
                     target.address() + " rejects the credentials of " + field
                             + "; correct the username and password in that Secret");
         }
         if (words.contains("without any password configured") || words.contains("no password is set")) {
             return new Obstacle(
-                    "NoPasswordNeeded", target.address() + " has no password for the default user; remove " + field);
+                    ExternalReady.NO_PASSWORD_NEEDED,
+                    target.address() + " has no password for the default user; remove " + field);
         }
-        return new Obstacle("Refused", target.address() + " denies the operator access: " + words);
+        return new Obstacle(ExternalReady.REFUSED, target.address() + " denies the operator access: " + words);
     }
 
     static Obstacle ofUnknownHost(Target target) {
         return new Obstacle(
-                "Unreachable",
+                ExternalReady.UNREACHABLE,
                 target.address() + ": the cluster's DNS cannot resolve this name; use an IP address or a name that"
                         + " pods can resolve");
     }
@@ -50,7 +52,7 @@ final class Refusals {
                     .filter(tls -> !tls.authorities().isEmpty())
                     .isPresent();
             return new Obstacle(
-                    "CertificateRefused",
+                    ExternalReady.CERTIFICATE_REFUSED,
                     target.address() + ": " + root(failure).getMessage()
                             + (given
                                     ? "; its certificate must name the host of the first endpoint, and be signed by ca.crt"
@@ -58,7 +60,7 @@ final class Refusals {
         }
         if (causes(failure).anyMatch(SSLException.class::isInstance)) {
             return new Obstacle(
-                    "TlsFailed",
+                    ExternalReady.TLS_FAILED,
                     target.address() + " aborted the TLS handshake: "
                             + root(failure).getMessage()
                             + "; if it requires a client certificate (mTLS), add tls.crt and tls.key to the"
@@ -66,20 +68,20 @@ final class Refusals {
         }
         if (causes(failure).anyMatch(ConnectException.class::isInstance)) {
             return new Obstacle(
-                    "Unreachable",
+                    ExternalReady.UNREACHABLE,
                     target.address()
                             + " refuses connections: no server is listening there; correct the host and port, or start"
                             + " the server");
         }
         if (isTimeoutOfConnecting(failure)) {
             return new Obstacle(
-                    "Unreachable",
+                    ExternalReady.UNREACHABLE,
                     target.address()
                             + " does not respond; correct the address, or allow the operator's pods through its"
                             + " firewall or security group");
         }
         return new Obstacle(
-                "Unreachable",
+                ExternalReady.UNREACHABLE,
                 target.address() + " does not respond like a Redis server: "
                         + root(failure).getMessage());
     }

@@ -1,5 +1,6 @@
 package io.redtier.operator.externalredis;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.operator.connection.ConnectionDeniedException;
 import io.redtier.operator.connection.NodeConnector;
@@ -31,12 +32,7 @@ public class Servers {
      * @param login empty if no password is needed
      * @param loginField where the spec names the login
      */
-    record Target(String address, Optional<Login> login, String loginField, Transport transport) {
-
-        Target at(String other) {
-            return new Target(other, login, loginField, transport);
-        }
-    }
+    record Target(String address, Optional<Login> login, String loginField, Transport transport) {}
 
     /**
      * Connects and logs in.
@@ -76,11 +72,12 @@ public class Servers {
         boolean encrypted = target.transport().tls().isPresent();
         if (encrypted && speaks(target, Transport.PLAIN)) {
             return new Obstacle(
-                    "NoTls", target.address() + " does not use TLS; remove spec.tls, or use the server's TLS port");
+                    ExternalReady.NO_TLS,
+                    target.address() + " does not use TLS; remove spec.tls, or use the server's TLS port");
         }
         if (!encrypted && speaks(target, Transport.tls("", ExternalAddresses.host(target.address()), ""))) {
             return new Obstacle(
-                    "TlsNeeded",
+                    ExternalReady.TLS_NEEDED,
                     target.address()
                             + " requires TLS; set tls: {}, or for a custom CA tls: {secretRef: {name: SECRET}} with"
                             + " its ca.crt");

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface ImageSettings {
 
-    @WithDefault("docker.io/redtier/sidecar:0.3.0-SNAPSHOT")
+    @WithDefault("docker.io/redtier/sidecar:1.0.0-SNAPSHOT")
     String image();
 
     /** The image pull Secrets, separated by commas. They must exist in each namespace that runs the image. */
@@ -47,6 +47,8 @@ public interface ImageSettings {
 
     /** The hosts that are reached without that proxy, separated by commas. */
     Optional<String> noProxy();
+
+    TracingSettings tracing();
 
     /** The operator's address rule, which relays and backup Jobs inherit. */
     Optional<String> egress();

@@ -40,8 +40,8 @@ public class KubernetesClients {
         client.close();
     }
 
-    /** {@return one for the Lease alone, which answers or fails within {@code patience}; to be closed} */
-    static KubernetesClient forLease(Config config, Duration patience) {
+    /** Returns a client that may write without the Lease, and answers or fails within {@code patience}. The caller closes it. */
+    public static KubernetesClient unfenced(Config config, Duration patience) {
         Config impatient = new ConfigBuilder(config)
                 .withConnectionTimeout((int) patience.toMillis())
                 .withRequestTimeout((int) patience.toMillis())

@@ -74,7 +74,7 @@ public class Leadership {
             return;
         }
         // So that there is time for a second try.
-        client = KubernetesClients.forLease(
+        client = KubernetesClients.unfenced(
                 config, LeaderElection.renewDeadline(settings.duration()).dividedBy(2));
         election = new LeaderElection(
                 client,

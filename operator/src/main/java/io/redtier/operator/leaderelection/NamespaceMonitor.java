@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.crds.conditions.EventReasons.OperatorEvent;
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.namespaces.NamespaceAccess;
 import io.redtier.operator.namespaces.WatchedNamespaces;
@@ -61,14 +63,10 @@ public class NamespaceMonitor {
             return;
         }
         // Not the controllers' client: access reviews are POST requests, which the fence rejects on standby.
-        client = KubernetesClients.forLease(config, TIMEOUT);
+        client = KubernetesClients.unfenced(config, TIMEOUT);
         access = new NamespaceAccess(namespaces.configured(), client, metrics);
         events = new EventRecorder(client, clock, settings);
-        executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "namespaces");
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("namespaces"));
         Future<?> unused =
                 executor.scheduleWithFixedDelay(this::checkAndReport, 0, INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
@@ -85,8 +83,8 @@ public class NamespaceMonitor {
                                 .inNamespace(namespace)
                                 .withName(LeaderElection.NAME)
                                 .get())
-                        .ifPresent(lease ->
-                                problems.forEach(problem -> events.warning(lease, "NamespaceInaccessible", problem)));
+                        .ifPresent(lease -> problems.forEach(
+                                problem -> events.record(lease, OperatorEvent.NAMESPACE_INACCESSIBLE, problem)));
             }
         } catch (RuntimeException e) {
             LOG.warnf("Cannot report inaccessible namespaces, will retry: %s", e.getMessage());

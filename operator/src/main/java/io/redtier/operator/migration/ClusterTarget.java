@@ -2,6 +2,7 @@ package io.redtier.operator.migration;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -34,7 +35,7 @@ record ClusterTarget(
                 || shard >= followers.size()
                 || !followers.get(shard).isUp()) {
             throw new Obstacle(
-                    "CopyNotFollowing",
+                    Promoted.COPY_NOT_FOLLOWING,
                     "not every shard has a running Redis node with the copy; the promotion continues when all have."
                             + " See the condition Following");
         }
@@ -59,7 +60,7 @@ record ClusterTarget(
         } catch (KubernetesClientException e) {
             if (e.getCode() >= 400 && e.getCode() < 500) {
                 throw new Obstacle(
-                        "PromotionNotRecorded",
+                        Promoted.PROMOTION_NOT_RECORDED,
                         "the API server rejected the record of the promotion with status " + e.getCode()
                                 + "; the promotion is retried");
             }

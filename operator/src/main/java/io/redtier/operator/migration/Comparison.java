@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.KeyDigests.Key;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,8 +48,8 @@ final class Comparison {
     Comparison(List<ShardCopy> shards) {
         boolean exactExpiry = true;
         for (int i = 0; i < shards.size(); i++) {
-            NodeInfo source = shards.get(i).source().info();
-            exactExpiry &= source.version().isAtLeast(7, 0);
+            InfoReply source = shards.get(i).source().info();
+            exactExpiry &= ServerVersion.of(source).isAtLeast(7, 0);
             total += source.keys();
             Set<Integer> databases = new TreeSet<>(source.databases().keySet());
             databases.addAll(shards.get(i).copy().info().databases().keySet());

@@ -1,7 +1,11 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Mode;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +27,7 @@ final class Compatibility {
      *
      * @param databases the number of databases that clients can select
      */
-    record Target(Mode mode, NodeInfo info, long databases) {
+    record Target(Mode mode, InfoReply info, long databases) {
 
         long maxMemory() {
             return info.number("maxmemory");
@@ -33,7 +37,7 @@ final class Compatibility {
     private final Target target;
 
     /** The first message for each reason. */
-    private final Map<String, String> problems = new LinkedHashMap<>();
+    private final Map<Reason, String> problems = new LinkedHashMap<>();
 
     private Compatibility(Target target) {
         this.target = target;
@@ -45,7 +49,7 @@ final class Compatibility {
         check.mode(sourceMode);
         for (SourceFacts primary : primaries) {
             check.replication(primary);
-            check.version(primary.info().version());
+            check.version(ServerVersion.of(primary.info()));
             check.modules(primary.info().modules());
             check.memory(primary);
             check.databases(primary);
@@ -53,20 +57,20 @@ final class Compatibility {
         }
         check.coverage(primaries);
         if (check.problems.isEmpty()) {
-            return StatusCondition.isTrue(SourceCheck.TYPE, "ChecksPassed", check.summary(primaries));
+            return SourceCompatible.CHECKS_PASSED.with(check.summary(primaries));
         }
-        return StatusCondition.isFalse(
-                SourceCheck.TYPE,
-                check.problems.keySet().iterator().next(),
-                String.join(". Also, ", check.problems.values()));
+        return SourceCompatible.TYPE.because(
+                check.problems.keySet().iterator().next(), String.join(". Also, ", check.problems.values()));
     }
 
     private void mode(Mode source) {
         if (source == Mode.Cluster && target.mode() != Mode.Cluster) {
-            problems.put("ModeMismatch", "the source is a Redis Cluster; recreate the RedisCluster with mode: Cluster");
+            problems.put(
+                    SourceCompatible.MODE_MISMATCH,
+                    "the source is a Redis Cluster; recreate the RedisCluster with mode: Cluster");
         } else if (source != Mode.Cluster && target.mode() == Mode.Cluster) {
             problems.put(
-                    "ModeMismatch",
+                    SourceCompatible.MODE_MISMATCH,
                     "the source is not a Redis Cluster, so its writes can span hash slots; recreate the RedisCluster"
                             + " with mode: Sentinel or Standalone");
         }
@@ -75,7 +79,9 @@ final class Compatibility {
     private void replication(SourceFacts primary) {
         primary.replicationError()
                 .ifPresent(error -> problems.putIfAbsent(
-                        error.startsWith("NOPERM") ? "ReplicationDenied" : "ReplicationDisabled",
+                        error.startsWith("NOPERM")
+                                ? SourceFollowing.REPLICATION_DENIED
+                                : SourceCompatible.REPLICATION_DISABLED,
                         error.startsWith("NOPERM")
                                 ? primary.address() + " does not allow the user of the ExternalRedis to replicate;"
                                         + " grant it +psync +replconf on every node of the source"
@@ -84,15 +90,15 @@ final class Compatibility {
     }
 
     private void version(ServerVersion source) {
-        ServerVersion own = target.info().version();
+        ServerVersion own = ServerVersion.of(target.info());
         if (!source.isAtLeast(5, 0)) {
             problems.putIfAbsent(
-                    "VersionTooOld",
+                    SourceCompatible.VERSION_TOO_OLD,
                     "the source runs " + source + "; upgrade it to Redis 5.0 or later, or export RDB files and use"
                             + " spec.restoreFrom");
         } else if (!own.canReplicate(source)) {
             problems.putIfAbsent(
-                    "VersionIncompatible",
+                    SourceCompatible.VERSION_INCOMPATIBLE,
                     "the source runs " + source + ", whose RDB format or commands " + own + " does not support; set"
                             + " spec.version or spec.image to " + source + " or later");
         }
@@ -103,17 +109,17 @@ final class Compatibility {
         missing.removeAll(target.info().modules());
         if (!missing.isEmpty()) {
             problems.putIfAbsent(
-                    "ModulesMissing",
+                    SourceCompatible.MODULES_MISSING,
                     "the source has loaded modules that the RedisCluster lacks: " + String.join(", ", missing)
                             + "; set spec.image to an image with these modules, or unload them from the source");
         }
     }
 
     private void memory(SourceFacts primary) {
-        long size = primary.info().dataBytes();
+        long size = primary.dataBytes();
         if (target.maxMemory() > 0 && size > target.maxMemory()) {
             problems.putIfAbsent(
-                    "SourceTooLarge",
+                    SourceCompatible.SOURCE_TOO_LARGE,
                     primary.address() + " holds " + mebibytes(size) + ", but maxmemory of the RedisCluster is "
                             + target.maxMemory() / MEBIBYTE + "Mi; raise the memory in spec.resources");
         }
@@ -124,7 +130,7 @@ final class Compatibility {
                 .filter(index -> index >= target.databases())
                 .reduce(Math::max)
                 .ifPresent(index -> problems.putIfAbsent(
-                        "TooManyDatabases",
+                        SourceCompatible.TOO_MANY_DATABASES,
                         "the source has keys in database " + index + ", but the last database of the RedisCluster is "
                                 + (target.databases() - 1) + "; "
                                 + (target.mode() == Mode.Cluster
@@ -135,7 +141,7 @@ final class Compatibility {
     private void slots(SourceFacts primary) {
         if (primary.slots().moving()) {
             problems.putIfAbsent(
-                    "SlotsMoving",
+                    SourceCompatible.SLOTS_MOVING,
                     "a slot migration is open on " + primary.address() + "; wait for the resharding to finish, or run"
                             + " redis-cli --cluster fix " + primary.address());
         }
@@ -147,7 +153,7 @@ final class Compatibility {
                 primaries.stream().mapToInt(primary -> primary.slots().count()).sum();
         if (served > 0 && served < SLOTS) {
             problems.put(
-                    "ClusterDown",
+                    SourceCompatible.CLUSTER_DOWN,
                     (SLOTS - served) + " slots of the source have no running primary, so a copy would lack their keys;"
                             + " run redis-cli --cluster check "
                             + primaries.get(0).address() + " for details");
@@ -156,7 +162,8 @@ final class Compatibility {
 
     private String summary(List<SourceFacts> primaries) {
         List<String> parts = new ArrayList<>();
-        parts.add("the source can be copied: " + primaries.get(0).info().version() + ", "
+        parts.add("the source can be copied: "
+                + ServerVersion.of(primaries.get(0).info()) + ", "
                 + primaries.stream().mapToLong(primary -> primary.info().keys()).sum() + " keys, "
                 + mebibytes(dataBytes(primaries)));
         if (!primaries.stream().allMatch(SourceFacts::mayCompare)) {
@@ -174,9 +181,7 @@ final class Compatibility {
     }
 
     static long dataBytes(List<SourceFacts> primaries) {
-        return primaries.stream()
-                .mapToLong(primary -> primary.info().dataBytes())
-                .sum();
+        return primaries.stream().mapToLong(SourceFacts::dataBytes).sum();
     }
 
     private static String mebibytes(long bytes) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.migration;
 
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.externalredis.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +12,7 @@ import java.util.concurrent.Executors;
 /** Calls all nodes simultaneously, so that the pause of a cut-over does not grow with the number of shards. */
 final class Concurrently {
 
-    private static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "cut-over");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor THREADS = Executors.newCachedThreadPool(new DaemonThreads("cut-over"));
 
     private Concurrently() {}
 

@@ -1,8 +1,10 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +83,7 @@ final class CutOver {
     }
 
     private static Obstacle withWayOut(Obstacle cause) {
-        return cause.reason().equals("Unreachable")
+        return cause.reason() == ExternalReady.UNREACHABLE
                 ? new Obstacle(
                         cause.reason(),
                         "if the source is gone for good, set spec.source.promote: Force. " + cause.getMessage())
@@ -116,7 +118,7 @@ final class CutOver {
         if (difference.isPresent()) {
             comparison = null;
             throw backOff(new Obstacle(
-                    "DataDiffers",
+                    Promoted.DATA_DIFFERS,
                     difference.get() + "; the source is unchanged. If this persists, recreate the RedisCluster"));
         }
         if (comparison.isFinished()) {
@@ -124,9 +126,7 @@ final class CutOver {
         }
         // Returns even when finished, so that the status shows the promotion before the source is fenced.
         return progress(
-                StatusCondition.isFalse(
-                        CutOverProgress.TYPE,
-                        "Comparing",
+                Promoted.COMPARING.with(
                         "compared " + comparison.coverage() + " with the source and found no difference"),
                 Optional.empty(),
                 SOON);
@@ -151,10 +151,11 @@ final class CutOver {
     private CutOverProgress waitingForWriters() {
         if (lastCommands.isEmpty()) {
             return waiting(new Obstacle(
-                    "CheckingForWrites", "checking that the source receives no write for " + QUIET.toSeconds() + " s"));
+                    Promoted.CHECKING_FOR_WRITES,
+                    "checking that the source receives no write for " + QUIET.toSeconds() + " s"));
         }
         return waiting(new Obstacle(
-                "SourceStillWritten",
+                Promoted.SOURCE_STILL_WRITTEN,
                 "the source still receives writes (" + lastCommands + "); stop all writers. The promotion continues"
                         + " after " + QUIET.toSeconds() + " s without a write"));
     }
@@ -167,7 +168,7 @@ final class CutOver {
         if (!source.unreachable().isEmpty()) {
             parts.add("its replica " + source.unreachable().get(0) + " is unreachable and was not fenced");
         }
-        return StatusCondition.isTrue(CutOverProgress.TYPE, "CutOverComplete", String.join("; ", parts));
+        return Promoted.CUT_OVER_COMPLETE.with(String.join("; ", parts));
     }
 
     private CutOverProgress failed(Handover handover, Obstacle cause) {
@@ -192,10 +193,7 @@ final class CutOver {
     }
 
     private CutOverProgress waiting(Obstacle cause) {
-        return progress(
-                StatusCondition.isFalse(CutOverProgress.TYPE, cause.reason(), cause.getMessage()),
-                Optional.empty(),
-                RETRY);
+        return progress(Promoted.TYPE.because(cause.reason(), cause.getMessage()), Optional.empty(), RETRY);
     }
 
     private CutOverProgress progress(StatusCondition condition, Optional<Duration> pause, Duration retryAfter) {

@@ -1,6 +1,6 @@
 package io.redtier.operator.migration;
 
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,7 +14,4 @@ import java.util.Optional;
  * @param retryAfter when to continue a promotion that is not complete
  */
 public record CutOverProgress(
-        StatusCondition condition, Optional<Instant> comparedAt, Optional<Duration> pause, Duration retryAfter) {
-
-    static final String TYPE = "Promoted";
-}
+        StatusCondition condition, Optional<Instant> comparedAt, Optional<Duration> pause, Duration retryAfter) {}

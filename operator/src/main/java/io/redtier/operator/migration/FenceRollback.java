@@ -1,16 +1,15 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
-import io.redtier.operator.status.StatusCondition;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Lifts the fence of a cut-over that did not complete. */
 final class FenceRollback {
-
-    static final String NOT_LIFTED = "FenceNotLifted";
 
     private FenceRollback() {}
 
@@ -26,8 +25,8 @@ final class FenceRollback {
             }
             return Optional.empty();
         } catch (Obstacle | JedisException e) {
-            return Optional.of(StatusCondition.isFalse(
-                    CutOverProgress.TYPE, NOT_LIFTED, notLifted("the source").getMessage()));
+            return Optional.of(
+                    Promoted.FENCE_NOT_LIFTED.with(notLifted("the source").getMessage()));
         }
     }
 
@@ -67,7 +66,7 @@ final class FenceRollback {
 
     static Obstacle notLifted(String node) {
         return new Obstacle(
-                NOT_LIFTED,
+                Promoted.FENCE_NOT_LIFTED,
                 "the cut-over was canceled, but " + node + " does not answer and may still be fenced; the operator"
                         + " retries. If it rejects writes, reset its min-replicas-to-write");
     }

@@ -1,8 +1,10 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.externalredis.Obstacle;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +21,7 @@ final class ForcedPromotion {
     static StatusCondition run(SourceStatus status, CutOverTarget target) throws Obstacle {
         if (status.getCopiedAt() == null) {
             throw new Obstacle(
-                    "CopyIncomplete",
+                    Promoted.COPY_INCOMPLETE,
                     "the first copy is not complete, so there is no data to promote; wait for it, or if the source is"
                             + " gone, restore a backup into a new RedisCluster");
         }
@@ -28,10 +30,10 @@ final class ForcedPromotion {
         List<String> reloaded = new ArrayList<>();
         for (int shard = 0; shard < Math.max(1, target.slots().size()); shard++) {
             try (Node node = target.open(shard)) {
-                NodeInfo info = node.info();
+                InfoReply info = node.info();
                 if (info.number("loading") != 0 || info.number("async_loading") != 0) {
                     throw new Obstacle(
-                            "CopyIncomplete",
+                            Promoted.COPY_INCOMPLETE,
                             "pod " + node.name() + " is loading its data; the promotion continues afterwards");
                 }
                 keys += info.keys();
@@ -54,6 +56,6 @@ final class ForcedPromotion {
         if (!reloaded.isEmpty()) {
             message.append("; ").append(String.join(", ", reloaded)).append(" lost any unsaved data in a restart");
         }
-        return StatusCondition.isTrue(CutOverProgress.TYPE, "Forced", message + ". Keep clients away from the source");
+        return Promoted.FORCED.with(message + ". Keep clients away from the source");
     }
 }

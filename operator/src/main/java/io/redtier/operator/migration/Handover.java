@@ -1,9 +1,10 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.SourceNodes.Primary;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ final class Handover implements AutoCloseable {
         String counters =
                 WriteCounts.format(Concurrently.map(source.primaries(), primary -> WriteCounts.read(primary, true)));
         if (!counters.equals(WriteCounts.format(before))) {
-            throw new Obstacle("SourceStillWritten", "the source still receives writes; stop all writers");
+            throw new Obstacle(Promoted.SOURCE_STILL_WRITTEN, "the source still receives writes; stop all writers");
         }
         commitAndPromote(counters);
         return Optional.empty();
@@ -158,7 +159,7 @@ final class Handover implements AutoCloseable {
     private static Node requireFence(Node primary) throws Obstacle {
         if (!SourceFence.isFenced(primary).orElse(false)) {
             throw new Obstacle(
-                    SourceWatch.LIFTED,
+                    Promoted.FENCE_LIFTED,
                     "min-replicas-to-write was reset on " + primary.name() + "; pause the source's operator, or"
                             + " stop all writers and set spec.source.promote: WritesStopped");
         }
@@ -170,7 +171,9 @@ final class Handover implements AutoCloseable {
         target.gate().observeCopy(Concurrently.map(shards, shard -> Readings.ofCopy(shard.copy())));
         List<StatusCondition> blockers = target.gate().blockers();
         if (!blockers.isEmpty()) {
-            throw new Obstacle(blockers.get(0).reason(), blockers.get(0).message());
+            throw new Obstacle(
+                    Promoted.TYPE.reason(blockers.get(0).reason()).orElseThrow(),
+                    blockers.get(0).message());
         }
     }
 
@@ -189,7 +192,7 @@ final class Handover implements AutoCloseable {
                 && (slots.stream().anyMatch(ShardSlots::moving)
                         || !slots.stream().map(ShardSlots::ranges).toList().equals(target.slots()))) {
             throw new Obstacle(
-                    "SlotsChanged",
+                    Promoted.SLOTS_CHANGED,
                     "slots of the source are moving or have moved since the copy started; move them back, or recreate"
                             + " the RedisCluster");
         }

@@ -2,9 +2,9 @@ package io.redtier.operator.migration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.redtier.runtime.protocol.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -139,17 +139,13 @@ record KeyDigests(boolean exactExpiry) {
     }
 
     private static String hash(List<String> parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (String part : parts) {
-                digest.update(
-                        ByteBuffer.allocate(Integer.BYTES).putInt(part.length()).array());
-                digest.update(part.getBytes(ISO_8859_1));
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        MessageDigest digest = Sha256.newDigest();
+        for (String part : parts) {
+            digest.update(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(part.length()).array());
+            digest.update(part.getBytes(ISO_8859_1));
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** Throws every error except WRONGTYPE, which is a property of the key. */

@@ -2,6 +2,9 @@ package io.redtier.operator.migration;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.MigrationConditions.SourceFenced;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.Promotion;
@@ -15,8 +18,6 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.StandingConnections;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import redis.clients.jedis.exceptions.JedisException;
@@ -36,9 +36,6 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @ApplicationScoped
 public class Migration {
-
-    /** The reasons of the condition {@code SourceFenced} that need an alert. */
-    public static final Set<String> SOURCE_WRITABLE = Set.of(SourceWatch.WRITTEN, SourceWatch.LIFTED);
 
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration LIFT_EVERY = Duration.ofSeconds(30);
@@ -117,13 +114,13 @@ public class Migration {
             }
             if (external == null) {
                 throw new Obstacle(
-                        "SourceUnreachable",
+                        Promoted.SOURCE_UNREACHABLE,
                         "the ExternalRedis is missing or lacks its label; restore it, or if the source is gone, set"
                                 + " spec.source.promote: Force");
             }
         } catch (Obstacle | JedisException e) {
             Obstacle cause = SourceErrors.of(e);
-            return progress(StatusCondition.isFalse(CutOverProgress.TYPE, cause.reason(), cause.getMessage()));
+            return progress(Promoted.TYPE.because(cause.reason(), cause.getMessage()));
         }
         boolean stopWrites = promotion == Promotion.StopWrites;
         return cutOvers.compute(
@@ -144,9 +141,7 @@ public class Migration {
         CutOver canceled = cutOvers.remove(uid(cluster));
         Optional<StatusCondition> failure = external != null
                 ? liftFence(cluster, external)
-                : Optional.of(StatusCondition.isFalse(
-                        CutOverProgress.TYPE,
-                        FenceRollback.NOT_LIFTED,
+                : Optional.of(Promoted.FENCE_NOT_LIFTED.with(
                         "the cut-over was canceled, but the source may still be fenced; restore the ExternalRedis and"
                                 + " its label, so that the operator can lift the fence"));
         return failure.filter(any -> canceled == null || canceled.mayBeFenced());
@@ -175,16 +170,14 @@ public class Migration {
      */
     public StatusCondition watch(RedisCluster cluster, ExternalRedis external) {
         cutOvers.remove(uid(cluster));
-        Optional<Condition> written = Conditions.find(cluster.getStatus().getConditions(), SourceWatch.TYPE)
-                .filter(condition -> SourceWatch.WRITTEN.equals(condition.getReason()));
+        Optional<Condition> written = SourceFenced.TYPE
+                .findIn(cluster.getStatus().getConditions())
+                .filter(SourceFenced.SOURCE_WRITTEN::matches);
         if (written.isPresent()) {
-            return StatusCondition.isFalse(
-                    SourceWatch.TYPE, SourceWatch.WRITTEN, written.get().getMessage());
+            return SourceFenced.SOURCE_WRITTEN.with(written.get().getMessage());
         }
         if (external == null) {
-            return StatusCondition.isUnknown(
-                    SourceWatch.TYPE,
-                    "SourceUnreachable",
+            return SourceFenced.SOURCE_UNREACHABLE.with(
                     "the ExternalRedis is missing or lacks its label; if the source is retired, remove spec.source");
         }
         SourceStatus status = source(cluster);

@@ -1,5 +1,6 @@
 package io.redtier.operator.migration;
 
+import io.redtier.runtime.protocol.InfoReply;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +34,12 @@ final class Node implements AutoCloseable {
         return jedis;
     }
 
-    NodeInfo info() {
-        return NodeInfo.parse(jedis.info());
+    InfoReply info() {
+        return InfoReply.parse(jedis.info());
     }
 
-    NodeInfo replication() {
-        return NodeInfo.parse(jedis.info("replication"));
+    InfoReply replication() {
+        return InfoReply.parse(jedis.info("replication"));
     }
 
     ShardSlots slots() {

@@ -1,8 +1,8 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.migration.audit.NodeReading;
 import io.redtier.operator.migration.audit.ServerSettings;
-import io.redtier.operator.status.StatusCondition;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package io.redtier.operator.migration;
 
 import io.redtier.operator.migration.audit.NodeReading;
 import io.redtier.operator.migration.audit.ServerSettings;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,7 +22,7 @@ final class Readings {
 
     /** Reads the counters before the link, so that an error is never attributed to a link that has been replaced. */
     static NodeReading ofCopy(Node node) {
-        NodeInfo info = node.info();
+        InfoReply info = node.info();
         Optional<String> client = CLIENT_ID
                 .matcher(node.jedis().clientList(ClientType.MASTER))
                 .results()
@@ -39,8 +40,8 @@ final class Readings {
                 info.number("unexpected_error_replies"),
                 info.number("evicted_keys"),
                 info.keys() == 0 && info.number("master_repl_offset") == 0,
-                info.number("used_memory") - info.number("mem_not_counted_for_evict"),
-                Math.max(info.number("used_memory"), info.number("used_memory_rss")),
+                new NodeReading.Memory(
+                        info.usedBytes(), Math.max(info.number("used_memory"), info.number("used_memory_rss"))),
                 ServerSettings.of(config, info.fields()));
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.migration;
 
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,9 +12,10 @@ record ServerVersion(boolean valkey, int major, int minor) {
     /** Valkey was forked from this version. */
     private static final ServerVersion FORK = new ServerVersion(false, 7, 2);
 
-    /** Returns version 0.0 for text that is not a version. */
-    static ServerVersion parse(boolean valkey, String version) {
-        Matcher line = LINE.matcher(version);
+    /** Returns version 0.0 if the server reports none. */
+    static ServerVersion of(InfoReply info) {
+        boolean valkey = info.isValkey();
+        Matcher line = LINE.matcher(info.version());
         return line.matches()
                 ? new ServerVersion(valkey, Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2)))
                 : new ServerVersion(valkey, 0, 0);

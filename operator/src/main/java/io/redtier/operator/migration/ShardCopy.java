@@ -1,6 +1,8 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
 import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -22,15 +24,15 @@ record ShardCopy(Node source, Node copy) {
 
     /** Returns the offset that the copy has reached. */
     private long await(long deadline) throws Obstacle {
-        NodeInfo goal = source.replication();
+        InfoReply goal = source.replication();
         if (!goal.isPrimary()) {
             throw failover(source);
         }
         while (true) {
-            NodeInfo state = copy.replication();
+            InfoReply state = copy.replication();
             if (state.isPrimary() || !state.isLinkUp() || !state.replicationId().equals(goal.replicationId())) {
                 throw new Obstacle(
-                        "CopyNotFollowing",
+                        Promoted.COPY_NOT_FOLLOWING,
                         "pod " + copy.name() + " is not in sync with " + source.name()
                                 + "; the promotion continues when it is. See the condition Following");
             }
@@ -39,7 +41,7 @@ record ShardCopy(Node source, Node copy) {
             }
             if (System.nanoTime() - deadline >= 0) {
                 throw new Obstacle(
-                        "CopyBehind",
+                        Promoted.COPY_BEHIND,
                         "pod " + copy.name() + " is " + (goal.offset() - state.offset()) + " bytes behind "
                                 + source.name()
                                 + "; the promotion is retried. If this persists, reduce the write load");
@@ -50,7 +52,7 @@ record ShardCopy(Node source, Node copy) {
 
     static Obstacle failover(Node node) {
         return new Obstacle(
-                "SourceFailover",
+                Promoted.SOURCE_FAILOVER,
                 "the role of " + node.name() + " in the source has changed; the promotion is retried");
     }
 }

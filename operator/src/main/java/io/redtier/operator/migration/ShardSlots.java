@@ -1,8 +1,7 @@
 package io.redtier.operator.migration;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import io.redtier.runtime.protocol.ClusterNode;
+import io.redtier.runtime.protocol.SlotRange;
 
 /**
  * The hash slots of one primary. Immutable.
@@ -14,32 +13,18 @@ record ShardSlots(String ranges, boolean moving) {
 
     static final ShardSlots NONE = new ShardSlots("", false);
 
-    private static final int FIRST_SLOT_COLUMN = 8;
-
     /** Reads the node's own line of a reply to CLUSTER NODES, which is the only line that shows migrations. */
     static ShardSlots parse(String clusterNodes) {
-        List<String> columns = clusterNodes
-                .lines()
-                .map(line -> List.of(line.strip().split(" ", -1)))
-                .filter(line -> line.size() > FIRST_SLOT_COLUMN && line.get(2).contains("myself"))
-                .flatMap(line -> line.stream().skip(FIRST_SLOT_COLUMN))
-                .toList();
-        return new ShardSlots(
-                columns.stream()
-                        .filter(column -> column.matches("\\d{1,5}(-\\d{1,5})?"))
-                        .collect(Collectors.joining(",")),
-                columns.stream().anyMatch(column -> column.startsWith("[")));
+        return ClusterNode.self(ClusterNode.parseAll(clusterNodes))
+                .map(self -> new ShardSlots(self.slots(), !self.openSlots().isEmpty()))
+                .orElse(NONE);
     }
 
     int count() {
-        return Stream.of(ranges.split(",", -1))
-                .filter(range -> !range.isEmpty())
-                .map(range -> range.split("-", -1))
-                .mapToInt(ends -> Integer.parseInt(ends[ends.length - 1]) - Integer.parseInt(ends[0]) + 1)
-                .sum();
+        return SlotRange.parseAll(ranges).cardinality();
     }
 
     int first() {
-        return ranges.isEmpty() ? 0 : Integer.parseInt(ranges.split("[-,]", 2)[0]);
+        return Math.max(0, SlotRange.parseAll(ranges).nextSetBit(0));
     }
 }

@@ -1,11 +1,12 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.Compatibility.Target;
 import io.redtier.operator.migration.audit.ServerSettings;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.exceptions.JedisException;
@@ -30,8 +31,6 @@ public record SourceCheck(
         long maxDataBytes,
         List<ServerSettings> settings) {
 
-    static final String TYPE = "SourceCompatible";
-
     /** @param target empty while no Redis node of the RedisCluster answers */
     static SourceCheck run(ExternalNodes external, Optional<Target> target) {
         List<SourceFacts> primaries = List.of();
@@ -42,15 +41,13 @@ public record SourceCheck(
             settings = source.primaries().stream().map(Readings::ofSource).toList();
             condition = target.isPresent()
                     ? Compatibility.of(external.spec().getMode(), primaries, target.get())
-                    : StatusCondition.isUnknown(
-                            TYPE,
-                            "WaitingForPods",
+                    : SourceCompatible.WAITING_FOR_PODS.with(
                             "the source is reachable; the other checks need a running Redis pod of this RedisCluster");
         } catch (Obstacle | JedisException e) {
             Obstacle cause = SourceErrors.of(e);
-            condition = StatusCondition.isFalse(TYPE, cause.reason(), cause.getMessage());
+            condition = SourceCompatible.TYPE.because(cause.reason(), cause.getMessage());
         }
-        Optional<ServerVersion> version = target.map(node -> node.info().version());
+        Optional<ServerVersion> version = target.map(node -> ServerVersion.of(node.info()));
         return new SourceCheck(
                 condition,
                 primaries.stream()

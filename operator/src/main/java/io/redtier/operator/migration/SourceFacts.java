@@ -1,7 +1,9 @@
 package io.redtier.operator.migration;
 
 import io.redtier.operator.migration.SourceNodes.Primary;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the checks found out about one primary of the source. Immutable.
@@ -13,7 +15,7 @@ import java.util.Optional;
  */
 record SourceFacts(
         String address,
-        NodeInfo info,
+        InfoReply info,
         ShardSlots slots,
         Optional<String> replicationError,
         boolean mayCompare,
@@ -22,15 +24,24 @@ record SourceFacts(
 
     private static final String PROBE = "redtier-probe";
 
+    /** Returns the used memory without the buffers for clients, replicas and the AOF. */
+    long dataBytes() {
+        long buffers = Stream.of(
+                        "mem_replication_backlog", "mem_clients_slaves", "mem_clients_normal", "mem_aof_buffer")
+                .mapToLong(info::number)
+                .sum();
+        return Math.max(0, info.number("used_memory") - buffers);
+    }
+
     /** Examines a primary with commands that change no data and no setting, and start no snapshot. */
     static SourceFacts probe(Primary primary) {
         Node node = primary.node();
-        NodeInfo info = node.info();
+        InfoReply info = node.info();
         return new SourceFacts(
                 node.name(),
                 info,
                 primary.slots(),
-                node.error("REPLCONF", "listening-port", "0").or(() -> psyncError(node, info.version())),
+                node.error("REPLCONF", "listening-port", "0").or(() -> psyncError(node, ServerVersion.of(info))),
                 mayCompare(node),
                 SourceFence.isAllowed(node),
                 node.setting("databases"));

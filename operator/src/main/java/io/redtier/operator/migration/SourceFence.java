@@ -1,7 +1,9 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.Optional;
 
 /**
@@ -37,15 +39,16 @@ record SourceFence(int owner) {
     }
 
     /** Returns whether the fence stops every write. Before Redis 6.2.7, scripts ignore it. */
-    static boolean stopsScripts(NodeInfo info) {
-        return info.version().isAtLeast(6, 2) && !info.text("redis_version").matches("6\\.2\\.[0-6]");
+    static boolean stopsScripts(InfoReply info) {
+        return ServerVersion.of(info).isAtLeast(6, 2)
+                && !info.text("redis_version").matches("6\\.2\\.[0-6]");
     }
 
     /** Throws if the node cannot be fenced, or if its fence would let writes through. */
     static void requirePossible(Node node) throws Obstacle {
-        if (!stopsScripts(NodeInfo.parse(node.jedis().info("server")))) {
+        if (!stopsScripts(InfoReply.parse(node.jedis().info("server")))) {
             throw new Obstacle(
-                    "FenceDenied",
+                    Promoted.FENCE_DENIED,
                     "before Redis 6.2.7, writes by scripts cannot be stopped; upgrade " + node.name() + ", or stop all"
                             + " writers yourself and set spec.source.promote: WritesStopped");
         }
@@ -72,7 +75,7 @@ record SourceFence(int owner) {
         if (!isOwn(replicas)) {
             if (replicas >= LAG_WAS_ZERO) {
                 throw new Obstacle(
-                        "AlreadyFenced",
+                        Promoted.ALREADY_FENCED,
                         node.name() + " was fenced by someone else (" + REPLICAS + " " + replicas
                                 + "); lift that fence, or set spec.source.promote: WritesStopped");
             }
@@ -96,7 +99,7 @@ record SourceFence(int owner) {
 
     private static Obstacle denied(Node node) {
         return new Obstacle(
-                "FenceDenied",
+                Promoted.FENCE_DENIED,
                 "the operator may not stop writes on " + node.name() + "; grant its user +config|get +config|set, or"
                         + " stop all writers yourself and set spec.source.promote: WritesStopped");
     }

@@ -1,11 +1,13 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -48,7 +50,7 @@ final class SourceNodes implements AutoCloseable {
                 }
             }
             if (nodes.primaries.isEmpty()) {
-                throw new Obstacle("NoPrimary", "the source has no primary; repair the source");
+                throw new Obstacle(ExternalReady.NO_PRIMARY, "the source has no primary; repair the source");
             }
             if (withReplicas) {
                 // During a failover, the sentinels still name the old primary, which no longer lists its successor.
@@ -75,7 +77,7 @@ final class SourceNodes implements AutoCloseable {
     private void addReplica(ExternalNodes source, String address) {
         try {
             Node node = open(source, address);
-            NodeInfo info = node.replication();
+            InfoReply info = node.replication();
             // After a failover, the second ID is that of the previous primary.
             if (cluster
                     || List.of(info.replicationId(), info.text("master_replid2"))

@@ -1,9 +1,11 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
+import io.redtier.crds.conditions.MigrationConditions.SourceFenced;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +17,6 @@ import redis.clients.jedis.exceptions.JedisException;
  * the user may have lifted the fence to go back. Not thread-safe.
  */
 final class SourceWatch {
-
-    static final String TYPE = "SourceFenced";
-    static final String WRITTEN = "SourceWritten";
-    static final String LIFTED = "FenceLifted";
 
     private final boolean fenced;
 
@@ -40,9 +38,7 @@ final class SourceWatch {
         try (SourceNodes source = SourceNodes.connect(external, fenced)) {
             for (Node primary : source.primaries()) {
                 if (wasWritten(primary, sincePromotion)) {
-                    written = StatusCondition.isFalse(
-                            TYPE,
-                            WRITTEN,
+                    written = SourceFenced.SOURCE_WRITTEN.with(
                             primary.name() + " has received writes since the promotion, which this RedisCluster lacks;"
                                     + " move its clients here and reconcile the data, then remove spec.source");
                     return written;
@@ -51,18 +47,13 @@ final class SourceWatch {
             return fences(source);
         } catch (Obstacle | JedisException e) {
             Obstacle cause = SourceErrors.of(e);
-            if (cause.reason().equals("NoPrimary")) {
-                return StatusCondition.isUnknown(
-                        TYPE,
-                        "SourceIsReplica",
+            if (cause.reason() == ExternalReady.NO_PRIMARY) {
+                return SourceFenced.SOURCE_IS_REPLICA.with(
                         "the source has become a replica, and its primary is not checked for writes; if this is"
                                 + " intended, remove spec.source");
             }
-            return StatusCondition.isUnknown(
-                    TYPE,
-                    "SourceUnreachable",
-                    "the source cannot be checked for writes (" + cause.getMessage()
-                            + "); if it is retired, remove spec.source");
+            return SourceFenced.SOURCE_UNREACHABLE.with("the source cannot be checked for writes (" + cause.getMessage()
+                    + "); if it is retired, remove spec.source");
         }
     }
 
@@ -87,19 +78,15 @@ final class SourceWatch {
                 .filter(node -> !SourceFence.isFenced(node).orElse(false))
                 .findFirst();
         if (open.isEmpty()) {
-            return StatusCondition.isTrue(
-                    TYPE, "WritesRejected", "the source rejects writes; when it is retired, remove spec.source");
+            return SourceFenced.WRITES_REJECTED.with(
+                    "the source rejects writes; when it is retired, remove spec.source");
         }
         if (fenced) {
-            return StatusCondition.isFalse(
-                    TYPE,
-                    LIFTED,
+            return SourceFenced.FENCE_LIFTED.with(
                     open.get().name() + " is no longer fenced and can accept writes; shut the source down, or run"
                             + " CONFIG SET min-replicas-to-write 1000000000 there");
         }
-        return StatusCondition.isFalse(
-                TYPE,
-                "NotFenced",
+        return SourceFenced.NOT_FENCED.with(
                 "the source would accept writes, but none was seen since the promotion; shut it down, then remove"
                         + " spec.source");
     }

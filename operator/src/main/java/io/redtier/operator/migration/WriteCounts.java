@@ -1,6 +1,7 @@
 package io.redtier.operator.migration;
 
-import java.nio.charset.StandardCharsets;
+import io.redtier.runtime.protocol.InfoReply;
+import io.redtier.runtime.protocol.Resp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ record WriteCounts(String process, long uptimeSeconds, Map<String, Long> calls) 
 
     private static final int ID_LENGTH = 12;
     private static final int FLAGS = 2;
+    private static final String COMMAND = "cmdstat_";
 
     /**
      * Reads the counts of a primary.
@@ -27,17 +29,24 @@ record WriteCounts(String process, long uptimeSeconds, Map<String, Long> calls) 
      *     fence was raised
      */
     static WriteCounts read(Node primary, boolean blocking) {
-        NodeInfo server = NodeInfo.parse(primary.jedis().info("server"));
-        Map<String, Long> all =
-                NodeInfo.parse(primary.jedis().info("commandstats")).calls();
+        InfoReply server = InfoReply.parse(primary.jedis().info("server"));
+        InfoReply statistics = InfoReply.parse(primary.jedis().info("commandstats"));
+        // Successful calls, including those in scripts and transactions.
+        Map<String, Long> all = statistics.fields().keySet().stream()
+                .filter(field -> field.startsWith(COMMAND))
+                .collect(Collectors.toMap(
+                        field -> field.substring(COMMAND.length()),
+                        field -> statistics.number(field, "calls") - statistics.number(field, "failed_calls")));
         List<String> names = new ArrayList<>(all.keySet());
-        List<?> commands = (List<?>) primary.jedis()
+        Object reply = primary.jedis()
                 .sendCommand(
                         Node.command("COMMAND"),
                         Stream.concat(Stream.of("INFO"), names.stream()).toArray(String[]::new));
+        List<Resp> commands = Resp.of(reply).items();
         Map<String, Long> writes = new TreeMap<>();
         for (int i = 0; i < names.size(); i++) {
-            List<String> flags = flags(commands.get(i));
+            List<Resp> parts = commands.get(i).items();
+            List<String> flags = parts.size() > FLAGS ? parts.get(FLAGS).texts() : List.of();
             if (flags.contains("write") && (blocking || !flags.contains("blocking")) && all.get(names.get(i)) > 0) {
                 writes.put(names.get(i), all.get(names.get(i)));
             }
@@ -45,15 +54,6 @@ record WriteCounts(String process, long uptimeSeconds, Map<String, Long> calls) 
         String id = server.text("run_id");
         return new WriteCounts(
                 id.substring(0, Math.min(ID_LENGTH, id.length())), server.number("uptime_in_seconds"), writes);
-    }
-
-    private static List<String> flags(Object command) {
-        if (command instanceof List<?> parts && parts.get(FLAGS) instanceof List<?> flags) {
-            return flags.stream()
-                    .map(flag -> new String((byte[]) flag, StandardCharsets.UTF_8))
-                    .toList();
-        }
-        return List.of();
     }
 
     long total() {

@@ -2,6 +2,7 @@ package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.acl.UserRemoval;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PolicySettings;
@@ -68,11 +69,7 @@ public class OrphanedUsers {
     /** Starts looking, if that has not happened yet. */
     synchronized void start() {
         if (executor == null) {
-            executor = Executors.newSingleThreadScheduledExecutor(task -> {
-                Thread thread = new Thread(task, "leaving-users");
-                thread.setDaemon(true);
-                return thread;
-            });
+            executor = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("leaving-users"));
             long between =
                     Math.min(MOST_BETWEEN.toMillis(), settings.verifyEvery().toMillis());
             Future<?> unused =

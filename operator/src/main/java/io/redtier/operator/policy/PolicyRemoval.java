@@ -112,7 +112,7 @@ public class PolicyRemoval {
 
     private Set<Workload> workloads(HasMetadata object) {
         Policy policy = PolicyIndexer.read(object);
-        Set<Workload> workloads = new LinkedHashSet<>(policy.targets());
+        Set<Workload> workloads = new LinkedHashSet<>(policy.targets().workloads());
         // Those that it was attached to before must lose its part.
         workloads.addAll(watch.publishedWith(policy));
         return workloads;

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
@@ -58,11 +59,8 @@ public class SidecarEvictions {
     private final InjectionSettings settings;
     private final Clock clock;
     private final Map<Workload, Last> last = new HashMap<>();
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "sidecar-evictions");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService executor =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("sidecar-evictions"));
 
     public SidecarEvictions(
             PolicyWatch watch,

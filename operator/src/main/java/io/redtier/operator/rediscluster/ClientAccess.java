@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -24,11 +25,6 @@ import java.util.TreeMap;
  */
 public final class ClientAccess {
 
-    /** Neither is there, and nothing says why: it is paused, or was deleted a moment ago. */
-    static final String MISSING = "ServiceMissing";
-
-    static final String NO_ENDPOINT = "NoEndpoint";
-
     private ClientAccess() {}
 
     /**
@@ -46,7 +42,7 @@ public final class ClientAccess {
         }
         String what = there ? "Secret " + ClusterNames.bindingSecret(cluster) : "Service " + service;
         return error.or(() -> Optional.of(new BlockingError(
-                MISSING,
+                Ready.SERVICE_MISSING,
                 "clients need " + what + ", which does not exist. "
                         + (ClusterSpec.isPaused(cluster)
                                 ? "Remove spec.paused to have it created"
@@ -71,7 +67,7 @@ public final class ClientAccess {
                                         pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet())))
                 .findFirst()
                 .map(selector -> new BlockingError(
-                        NO_ENDPOINT,
+                        Ready.NO_ENDPOINT,
                         "Service " + name
                                 + " does not route to the primary, because its selector was changed. Set the selector to "
                                 + new TreeMap<>(expected)));
@@ -92,7 +88,7 @@ public final class ClientAccess {
                         && !done.contains(step))
                 .findFirst()
                 .map(step -> new BlockingError(
-                        NO_ENDPOINT,
+                        Ready.NO_ENDPOINT,
                         "Service " + ClusterNames.primary(cluster)
                                 + " does not route to the primary yet; pending step: "
                                 + step.describe()

@@ -1,24 +1,23 @@
 package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.Service;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
-import io.redtier.operator.rediscluster.execution.PlanExecution.Outcome;
 import io.redtier.operator.rediscluster.model.BlockingError;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.RecordedEpoch;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
-import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
-import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.status.DiscardReport;
-import io.redtier.operator.rediscluster.status.StatusContext;
 import io.redtier.operator.rediscluster.status.StatusReport;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
 /** Executes the plan for the nodes, after announcing it in the status. Thread-safe. */
+@Singleton
 final class PlanStep {
 
     private final PlanExecution execution;
@@ -31,57 +30,39 @@ final class PlanStep {
         this.report = report;
     }
 
-    /**
-     * How it went.
-     *
-     * @param state what is known of the RedisCluster now
-     */
-    record Executed(ClusterState state, Outcome outcome) {}
-
-    /**
-     * Has the Services follow the primary, and tells if there is none, before anything that may take long.
-     *
-     * @return the steps of the plan that were carried out
-     */
-    List<Step> followPrimary(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
-        List<Step> done = ClusterSpec.isPaused(cluster)
-                        || RecordedEpoch.lacksElection(cluster, observed.nodes().plan())
+    /** Makes the Services follow the primary, and reports an outage, before any step that may take long. */
+    void followPrimary(Reconciliation pass) {
+        RedisCluster cluster = pass.cluster;
+        ClusterObservation nodes = pass.observed.nodes();
+        pass.relabeled = pass.isPaused() || RecordedEpoch.lacksElection(cluster, nodes.plan())
                 ? List.of()
                 : execution.executeUrgent(
-                        observed.nodes().plan(), cluster.getMetadata().getNamespace(), observed.credentials());
+                        nodes.plan(), cluster.getMetadata().getNamespace(), pass.observed.credentials());
         report.reportOutage(
                 cluster,
-                ClusterState.of(observed.error(), Rollout.of(cluster, context), observed.nodes(), observed.pods()),
-                context);
-        discards.update(cluster, observed.nodes().nodes());
-        return done;
+                ClusterState.of(pass.observed.error(), Rollout.of(cluster, pass.context), nodes, pass.observed.pods()),
+                pass.context);
+        discards.update(cluster, nodes.nodes());
     }
 
-    /** @param relabelled what {@link #followPrimary} has carried out */
-    Executed execute(
-            RedisCluster cluster,
-            ClusterState state,
-            Observed observed,
-            StatusContext details,
-            List<Step> relabelled,
-            Context<RedisCluster> context) {
+    void execute(Reconciliation pass) {
+        RedisCluster cluster = pass.cluster;
+        Plan plan = pass.state.plan();
+        boolean bound = Passwords.boundUser(cluster, pass.context).isPresent();
         Optional<BlockingError> missing = ClientAccess.missing(
-                cluster, context.getSecondaryResources(Service.class), details.bound(), state.error());
-        List<Step> planned = state.plan().steps();
-        ClusterState before = state.with(
-                Optional.empty(), missing.or(() -> ClientAccess.wrongEndpoint(cluster, planned, relabelled)));
-        Outcome outcome = Outcome.nothing();
-        if (!ClusterSpec.isPaused(cluster)) {
-            report.announce(cluster, before, details, context);
+                cluster, pass.context.getSecondaryResources(Service.class), bound, pass.state.error());
+        pass.state = pass.state.with(
+                Optional.empty(), missing.or(() -> ClientAccess.wrongEndpoint(cluster, plan.steps(), pass.relabeled)));
+        if (!pass.isPaused()) {
+            report.announce(cluster, pass.state, pass.status, pass.context);
             // An election that the status does not record could be undone by sentinels that are unreachable now.
-            if (!RecordedEpoch.lacksElection(cluster, state.plan())) {
-                outcome = execution.execute(
-                        state.plan(), cluster.getMetadata().getNamespace(), observed.credentials(), relabelled);
+            if (!RecordedEpoch.lacksElection(cluster, plan)) {
+                pass.executed = execution.execute(
+                        plan, cluster.getMetadata().getNamespace(), pass.observed.credentials(), pass.relabeled);
             }
         }
-        List<Step> done = outcome.done();
-        return new Executed(
-                before.with(outcome.failure(), missing.or(() -> ClientAccess.wrongEndpoint(cluster, planned, done))),
-                outcome);
+        pass.state = pass.state.with(
+                pass.executed.failure(),
+                missing.or(() -> ClientAccess.wrongEndpoint(cluster, plan.steps(), pass.executed.done())));
     }
 }

@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.rediscluster.observation.BlockingErrors;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import java.time.Duration;
 
@@ -17,7 +17,7 @@ record ReconciliationPace(Duration resync, Duration retry) {
 
     Duration next(ClusterState found, long nowMillis) {
         boolean waitsForAPerson = found.error()
-                .filter(error -> !error.reason().equals(BlockingErrors.APPLY_FAILED))
+                .filter(error -> error.reason() != ConfigurationApplied.APPLY_FAILED)
                 .isPresent();
         // As long as there are no pods, nothing can happen to them; later they are followed whatever the spec says.
         boolean complete = found.observation().isReadOnlyCopy() ? found.isComplete() : found.isHealthy();

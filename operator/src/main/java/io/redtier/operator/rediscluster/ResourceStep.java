@@ -2,15 +2,17 @@ package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.externalaccess.ExternalPorts;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.metadata.LiveMetadata;
 import io.redtier.operator.rediscluster.model.BlockingError;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
@@ -18,11 +20,12 @@ import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.Rollout;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.storage.UnboundClaims;
 import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
 import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import io.redtier.operator.rediscluster.storage.VolumeExpansion;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Applies the Kubernetes objects of a RedisCluster, and expands its volumes. Thread-safe. */
+@Singleton
 public final class ResourceStep {
 
     private final Clock clock;
@@ -42,50 +46,52 @@ public final class ResourceStep {
     private final AppliedInputs applied;
     private final RejectedPods rejected;
 
-    /** @param progressDeadline how long the first pod of a newer template may take to become ready */
-    ResourceStep(ClusterMemory memory, RejectedPods rejected, Clock clock, Duration progressDeadline) {
+    ResourceStep(ClusterMemory memory, RejectedPods rejected, Clock clock, OperatorConfig config) {
         this.rejected = rejected;
         this.clock = clock;
-        this.progressDeadline = progressDeadline;
+        this.progressDeadline = config.rediscluster().progressDeadline();
         this.volumes = new VolumeExpansion(memory, clock);
         this.notes = new VolumeAnnotations(clock);
         this.loads = new LoadingPods(memory, clock);
         this.applied = new AppliedInputs(memory, clock);
     }
 
-    /**
-     * @param window when pods that serve may be given another template
-     * @return what keeps the spec from being applied; empty when nothing does
-     */
-    Optional<BlockingError> apply(
-            RedisCluster cluster, Observed observed, MaintenanceWindow window, Context<RedisCluster> context) {
-        if (ClusterSpec.isPaused(cluster)) {
-            return observed.error();
+    void applyObjects(Reconciliation pass) {
+        pass.error = pass.observed.error();
+        if (pass.isPaused()) {
+            return;
         }
-        Optional<BlockingError> error = observed.error().or(() -> applySpec(cluster, observed, window, context));
-        // Also while the spec can't be applied: another one may take the lead meanwhile.
-        notes.update(cluster, observed.pods(), observed.nodes().primaries(), context);
-        if (error.isEmpty()) {
-            LiveMetadata.update(cluster, context);
+        pass.error = pass.error.or(() -> applySpec(pass.cluster, pass.observed, pass.spec.window(), pass.context));
+        // Also while the spec cannot be applied, because the primary may change meanwhile.
+        notes.update(pass.cluster, pass.observed.pods(), pass.observed.nodes().primaries(), pass.context);
+        if (pass.error.isEmpty()) {
+            LiveMetadata.update(pass.cluster, pass.context);
         }
-        return error;
     }
 
     private Optional<BlockingError> applySpec(
             RedisCluster cluster, Observed observed, MaintenanceWindow window, Context<RedisCluster> context) {
         AcceptedConfig config = observed.configured().accepted().orElseThrow();
         DesiredState desired = new DesiredState(
-                observed.nodes().dataPods(),
+                observed.nodes().topology().dataPods(),
                 progress(cluster, observed.nodes(), context),
                 config,
                 window.allows(Disruption.POD_TEMPLATE),
                 window.allows(Disruption.SENTINEL_RESTART));
         desired.passTo(context);
         return UnboundClaims.replace(cluster, context)
-                .or(() -> applied.ifChanged(cluster, desired, context, () -> BlockingErrors.applying(cluster, context)))
+                .or(() -> applied.ifChanged(cluster, desired, context, () -> apply(cluster, desired, context)))
                 .or(() -> volumes.expand(cluster, context))
                 .or(() -> VolumeClasses.problem(
                         cluster, context.getSecondaryResources(PersistentVolumeClaim.class), clock.instant()));
+    }
+
+    /** The API server reports overlapping node ports as an internal error, without their names. */
+    private static Optional<BlockingError> apply(
+            RedisCluster cluster, DesiredState desired, Context<RedisCluster> context) {
+        return BlockingErrors.applying(cluster, context).map(error -> ExternalPorts.overlap(cluster, desired.dataPods())
+                .map(overlap -> new BlockingError(ConfigurationApplied.APPLY_REFUSED, overlap))
+                .orElse(error));
     }
 
     private RolloutProgress progress(RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {

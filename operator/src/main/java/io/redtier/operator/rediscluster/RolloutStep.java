@@ -4,9 +4,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.admission.PodAdmission;
+import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.migration.model.Following;
+import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -26,7 +28,7 @@ import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.redtier.operator.rediscluster.rollout.Rollout;
-import io.redtier.operator.rediscluster.storage.VolumeClasses;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Adds to the plan which pods are to be replaced, and takes out what waits for the maintenance window. Thread-safe. */
+@Singleton
 final class RolloutStep {
 
     private final Clock clock;
@@ -43,20 +46,23 @@ final class RolloutStep {
     private final RejectedPods rejected;
     private final UnreadyNodes unreadyNodes = new UnreadyNodes();
 
-    /** @param progressDeadline how long a pod may take to serve */
-    RolloutStep(ClusterMemory memory, RejectedPods rejected, Clock clock, Duration progressDeadline) {
+    RolloutStep(ClusterMemory memory, RejectedPods rejected, Clock clock, OperatorConfig config) {
         this.rejected = rejected;
         this.clock = clock;
-        this.progressDeadline = progressDeadline;
+        this.progressDeadline = config.rediscluster().progressDeadline();
         this.spread = new SpreadStep(memory, clock);
     }
 
-    ClusterState apply(
-            RedisCluster cluster,
-            Observed seen,
-            Optional<BlockingError> specError,
-            Maintenance maintenance,
-            Context<RedisCluster> context) {
+    void reportMaintenance(Reconciliation pass) {
+        pass.status.add(MaintenanceStep.condition(
+                pass.cluster, pass.spec.window(), pass.state.observation().deferred()));
+    }
+
+    void planReplacements(Reconciliation pass) {
+        RedisCluster cluster = pass.cluster;
+        Context<RedisCluster> context = pass.context;
+        Observed seen = pass.observed;
+        Maintenance maintenance = pass.spec.maintenance();
         Rollout rollout = Rollout.of(cluster, context);
         ClusterObservation rolling = seen.nodes()
                 .defer(maintenance.topology())
@@ -76,10 +82,10 @@ final class RolloutStep {
         ClusterObservation nodes =
                 planned.withhold(withheld.keySet()).with(SwitchoverRequests.pending(cluster, clock.instant()));
         // The remark about StorageClasses is permanent, and must not hide a rejection.
-        Optional<BlockingError> error = specError
-                .filter(found -> !found.reason().equals(VolumeClasses.OTHER_CLASS))
+        Optional<BlockingError> error = pass.error
+                .filter(found -> found.reason() != ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS)
                 .or(() -> rejection(cluster, check, withheld.values(), context))
-                .or(() -> specError);
+                .or(() -> pass.error);
         KubernetesFaults faults = new KubernetesFaults(
                 volumes.problem(),
                 unreadyNodes.describe(seen.pods(), context.getClient()),
@@ -89,13 +95,13 @@ final class RolloutStep {
                         context.getSecondaryResources(Pod.class),
                         nodes.primaries()));
         ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods()).with(faults);
-        return state.isHealthy()
+        pass.state = state.isHealthy()
                         && volumes.problem().isEmpty()
                         && !Following.hasCopy(cluster)
                         && !state.rollingOut()
                         && !ClusterSpec.isPaused(cluster)
                         && maintenance.window().allows(Disruption.POD_RESTART)
-                ? spread.next(cluster, seen.pods(), nodes.ownership(), rollout.rollingUpdate(), context)
+                ? spread.next(cluster, seen.pods(), nodes.topology().ownership(), rollout.rollingUpdate(), context)
                         .filter(step -> check.ofStep(step).isEmpty())
                         .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods())
                                 .with(faults))
@@ -112,6 +118,6 @@ final class RolloutStep {
                 .findFirst()
                 .or(check::keptTemplate)
                 .or(() -> withheld.stream().findFirst())
-                .map(message -> new BlockingError(PodAdmission.REJECTED, message));
+                .map(message -> new BlockingError(ConfigurationApplied.POD_REJECTED, message));
     }
 }

@@ -1,2 +1,2 @@
-/** Reconciles RedisClusters: each step of a reconciliation is a class of its own. */
+/** Reconciles RedisClusters: the reconciler lists the steps, which pass their results on in a {@code Reconciliation}. */
 package io.redtier.operator.rediscluster;

@@ -1,6 +1,7 @@
 package io.redtier.operator.status;
 
 import io.redtier.crds.ConditionDetail;
+import io.redtier.crds.conditions.StatusCondition;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.MatchResult;

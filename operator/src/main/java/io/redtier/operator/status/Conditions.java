@@ -2,10 +2,12 @@ package io.redtier.operator.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.redtier.crds.conditions.StatusCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The one way in which conditions get into a status. Pure and thread-safe. */
 public final class Conditions {
@@ -35,17 +37,27 @@ public final class Conditions {
                 .toList();
     }
 
-    /** The condition of this type, if {@code conditions} (may be null) has one. */
-    public static Optional<Condition> find(List<Condition> conditions, String type) {
-        return conditions == null
-                ? Optional.empty()
-                : conditions.stream().filter(c -> type.equals(c.getType())).findFirst();
-    }
-
     private static String transitionTime(List<Condition> previous, StatusCondition condition, Instant now) {
         return find(previous, condition.type())
                 .filter(before -> condition.truth().text().equals(before.getStatus()))
                 .map(Condition::getLastTransitionTime)
                 .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
+    }
+
+    /** Returns the conditions that are new, or whose reason has changed. {@code previous} may be null. */
+    public static List<Condition> withNewReason(List<Condition> previous, List<Condition> current) {
+        return current.stream()
+                .filter(condition -> !find(previous, condition.getType())
+                        .map(Condition::getReason)
+                        .equals(Optional.of(condition.getReason())))
+                .toList();
+    }
+
+    /** Returns the condition of this type; {@code conditions} may be null. */
+    public static Optional<Condition> find(List<Condition> conditions, String type) {
+        return Stream.ofNullable(conditions)
+                .flatMap(List::stream)
+                .filter(c -> type.equals(c.getType()))
+                .findFirst();
     }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.EventReason;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,19 +43,18 @@ public class EventRecorder {
         this.repeatAfter = config.events().repeatAfter();
     }
 
-    /** Tells of something that went as it should. */
-    public void normal(HasMetadata about, String reason, String message) {
-        record(about, "Normal", reason, message, "");
+    public void record(HasMetadata about, EventReason reason, String message) {
+        record(about, reason.isWarning() ? "Warning" : "Normal", reason.name(), message, "");
     }
 
     /** Records a change every time it happens. It is suppressed only if derived again from the same resource version. */
-    public void transition(HasMetadata about, String reason, String message) {
-        record(about, "Normal", reason, message, "/" + about.getMetadata().getResourceVersion());
-    }
-
-    /** Tells of something that a person may have to act on. */
-    public void warning(HasMetadata about, String reason, String message) {
-        record(about, "Warning", reason, message, "");
+    public void transition(HasMetadata about, EventReason reason, String message) {
+        record(
+                about,
+                "Normal",
+                reason.name(),
+                message,
+                "/" + about.getMetadata().getResourceVersion());
     }
 
     private void record(HasMetadata about, String type, String reason, String text, String occurrence) {

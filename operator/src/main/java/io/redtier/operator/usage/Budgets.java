@@ -1,10 +1,11 @@
 package io.redtier.operator.usage;
 
+import io.redtier.crds.conditions.SharedConditions.BudgetExceeded;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.crds.usage.NamespaceUsage;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.Sizes;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,11 +21,6 @@ import java.util.stream.Collectors;
  * they outlast an operator restart. Pure.
  */
 public final class Budgets {
-
-    /** The type of the condition, on RedisClusters and on CachePolicies. */
-    public static final String EXCEEDED = "BudgetExceeded";
-
-    public static final String REASON = "NamespaceOverBudget";
 
     private static final int RESUME_BELOW_PERCENT = 80;
     private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
@@ -82,9 +78,7 @@ public final class Budgets {
                 .collect(Collectors.joining(", "));
         return namespaces.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isTrue(
-                        EXCEEDED,
-                        REASON,
+                : Optional.of(BudgetExceeded.NAMESPACE_OVER_BUDGET.with(
                         "caches store no new values in namespaces over their memory budget: " + namespaces
                                 + ". See status.usage, or raise spec.memory.budgets"));
     }

@@ -1,8 +1,8 @@
 package io.redtier.operator.usage;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.usage.ClusterUsageStatus;
-import io.redtier.operator.status.StatusCondition;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package io.redtier.operator.usage;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.redtier.runtime.protocol.InfoReply;
 
 /**
  * What INFO and DBSIZE say about a Redis node. Values that a managed service omits are 0.
@@ -16,27 +15,20 @@ record NodeInfo(
     /** The memory of an idle node varies by this much, because of its clients. */
     private static final long IDLE_VARIATION = 256 << 10;
 
-    static NodeInfo parse(String info, long keys) {
-        Map<String, String> fields = new HashMap<>();
-        info.lines().forEach(line -> {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                fields.put(line.substring(0, colon), line.substring(colon + 1));
-            }
-        });
+    static NodeInfo of(InfoReply info, long keys) {
         return new NodeInfo(
-                fields.getOrDefault("run_id", ""),
-                number(fields, "cluster_enabled") == 1,
+                info.text("run_id"),
+                info.isSet("cluster_enabled"),
                 keys,
-                Math.max(0, number(fields, "used_memory") - number(fields, "mem_not_counted_for_evict")),
-                number(fields, "maxmemory"),
-                number(fields, "used_memory_dataset"),
-                number(fields, "expired_keys") + number(fields, "evicted_keys"));
+                plausible(info.usedBytes()),
+                plausible(info.number("maxmemory")),
+                plausible(info.number("used_memory_dataset")),
+                plausible(info.number("expired_keys") + info.number("evicted_keys")));
     }
 
-    private static long number(Map<String, String> fields, String name) {
-        String value = fields.getOrDefault(name, "");
-        return value.matches("[0-9]{1,16}") ? Long.parseLong(value) : 0;
+    /** The values of many Redis nodes are added up, which must not overflow. */
+    private static long plausible(long value) {
+        return value >= 0 && value < 1e16 ? value : 0;
     }
 
     /** Returns whether less than a thousandth of the data has changed. */

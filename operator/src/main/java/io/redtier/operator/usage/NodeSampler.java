@@ -1,6 +1,7 @@
 package io.redtier.operator.usage;
 
 import io.redtier.operator.usage.Owner.PolicyName;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,7 +65,7 @@ public final class NodeSampler {
             return usage;
         }
         try {
-            NodeInfo info = NodeInfo.parse(redis.info(), redis.dbSize());
+            NodeInfo info = NodeInfo.of(InfoReply.parse(redis.info()), redis.dbSize());
             if (passStart != null && !passStart.runId().equals(info.runId())) {
                 restart();
             }
@@ -120,7 +121,7 @@ public final class NodeSampler {
             }
         }
         // After a failover, the former primary redirects MEMORY USAGE, and its shard would seem to be empty.
-        if (passStart.sharded() && redis.info("replication").contains("role:slave")) {
+        if (passStart.sharded() && InfoReply.parse(redis.info("replication")).isReplica()) {
             throw new JedisException("the node is no longer a primary");
         }
         estimator.add(batches.sample(), redis.dbSize(), ended);

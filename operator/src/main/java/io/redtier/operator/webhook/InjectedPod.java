@@ -128,6 +128,7 @@ public record InjectedPod(
 
     private static String port(Container sidecar) {
         return sidecar.getPorts().stream()
+                .filter(port -> !Objects.equals(port.getContainerPort(), SidecarContainer.MANAGEMENT))
                 .map(ContainerPort::getName)
                 .filter(Objects::nonNull)
                 .findFirst()

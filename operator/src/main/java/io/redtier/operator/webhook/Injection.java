@@ -8,8 +8,10 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.image.SidecarImage;
+import io.redtier.operator.image.TracingEnvironment;
 import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
@@ -44,14 +46,10 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
     /**
      * @param asked     the pod as it was sent
      * @param namespace where it is created
+     * @param limits    of the namespace, which the sidecar must fit
      * @param quietToken a text that no other pod has, which lets this one's hooks ask its sidecar
      */
-    public static Injection of(Pod asked, String namespace, InjectionSettings settings, String quietToken) {
-        return of(asked, namespace, NamespaceLimits.NONE, settings, quietToken);
-    }
-
-    /** Returns the injection with a sidecar that fits the limits of the namespace. */
-    static Injection of(
+    public static Injection of(
             Pod asked, String namespace, NamespaceLimits limits, InjectionSettings settings, String quietToken) {
         Map<String, String> labels = asked.getMetadata().getLabels();
         String mode = labels == null ? "" : labels.getOrDefault(LABEL, "");
@@ -83,14 +81,19 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
         PortRedirection redirection = PortRedirection.of(pod);
         SidecarAnnotations annotations = SidecarAnnotations.of(pod);
         Container sidecar = SidecarContainer.of(redirection, annotations, settings, quietToken);
+        sidecar.getEnv()
+                .addAll(TracingEnvironment.of(settings.tracing(), workload.get().name() + "-sidecar"));
         mount(sidecar);
-        redirection.takeOver();
-        SidecarContainer.letServeOn(redirection.container(), pod.getSpec().getTerminationGracePeriodSeconds());
-        SidecarContainer.authorizeHooks(pod, quietToken);
+        LocalApiInjection.apply(pod, sidecar, quietToken);
+        if (redirection.port() != null) {
+            redirection.takeOver();
+            SidecarContainer.letServeOn(redirection.container(), pod.getSpec().getTerminationGracePeriodSeconds());
+        }
         MeshProxy.bypass(pod, SidecarContainer.MANAGEMENT);
         List<Container> before = new ArrayList<>(pod.getSpec().getInitContainers());
         before.add(MeshProxy.positionAfterMesh(before), sidecar);
         pod.getSpec().setInitContainers(before);
+        SidecarContainer.authorizeHooks(pod, quietToken);
         SidecarResources resources = SidecarResources.of(pod);
         resources.applyTo(pod, sidecar, limits, settings);
         letPull(pod, settings);
@@ -114,9 +117,7 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
 
     private static void letPull(Pod pod, InjectionSettings settings) {
         Set<LocalObjectReference> secrets = new LinkedHashSet<>(pod.getSpec().getImagePullSecrets());
-        settings.imagePullSecrets().orElse(List.of()).stream()
-                .map(LocalObjectReference::new)
-                .forEach(secrets::add);
+        secrets.addAll(SidecarImage.pullSecrets(settings));
         pod.getSpec().setImagePullSecrets(List.copyOf(secrets));
     }
 
@@ -179,16 +180,8 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
         List<VolumeMount> mounts = new ArrayList<>(container.getVolumeMounts());
         mounts.removeIf(
                 mount -> mount.getName().equals(POLICY) || mount.getName().equals(BINDING));
-        mounts.add(mount(POLICY, "/etc/redtier/policy"));
-        mounts.add(mount(BINDING, "/etc/redtier/binding"));
+        mounts.add(PodParts.mount(POLICY, "/etc/redtier/policy", true));
+        mounts.add(PodParts.mount(BINDING, "/etc/redtier/binding", true));
         container.setVolumeMounts(mounts);
-    }
-
-    private static VolumeMount mount(String volume, String path) {
-        return new VolumeMountBuilder()
-                .withName(volume)
-                .withMountPath(path)
-                .withReadOnly(true)
-                .build();
     }
 }

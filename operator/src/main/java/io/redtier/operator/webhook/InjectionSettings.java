@@ -3,6 +3,7 @@ package io.redtier.operator.webhook;
 import io.redtier.operator.image.ImageSettings;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** What is put into pods; environment {@code REDTIER_INJECTION_*}. Immutable. */
@@ -29,6 +30,9 @@ public interface InjectionSettings extends ImageSettings {
 
         /** Without one nobody is answered there. */
         OptionalInt port();
+
+        /** The operator's namespace, if the operator creates and renews the certificate. The files are then not read. */
+        Optional<String> certificateNamespace();
 
         /** The file with the certificate, in PEM. */
         @WithDefault("/etc/redtier/webhook/tls.crt")

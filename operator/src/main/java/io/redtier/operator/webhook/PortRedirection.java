@@ -19,12 +19,13 @@ import java.util.stream.Stream;
  * keeps its number.
  *
  * @param container that has the port; null with a problem
- * @param port      with a name; null with a problem
+ * @param port      with a name; null with a problem, and in a worker pod, whose sidecar has no proxy
  * @param problem   why there is none, for people; null if there is one
  */
 record PortRedirection(Container container, ContainerPort port, String problem) {
     static final String PORT = "redtier.io/port";
     private static final String USUAL = "http";
+    private static final String NONE = "none";
 
     /** The named port that the annotation {@code redtier.io/port} names, else the only one, else the one named http. */
     static PortRedirection of(Pod pod) {
@@ -40,9 +41,14 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
             }
         }
         String names = named.stream().map(found -> found.port().getName()).collect(Collectors.joining(", "));
+        boolean worker = wanted == null ? named.isEmpty() : wanted.equals(NONE);
+        if (worker && LocalApiAnnotations.isEnabled(pod) && !appContainers(pod).isEmpty()) {
+            return new PortRedirection(appContainers(pod).get(0), null, null);
+        }
         if (named.isEmpty()) {
             return none("no container has a named port; name the port that Services target, for example ports: [{name:"
-                    + " http, containerPort: 8080}], and set their targetPort to that name");
+                    + " http, containerPort: 8080}], and set their targetPort to that name; for a worker, set the annotation "
+                    + LocalApiAnnotations.API);
         }
         if (wanted == null && named.size() == 1) {
             return named.get(0);
@@ -57,6 +63,13 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
                                         + " to the port that the sidecar should take over"
                                 : "annotation " + PORT + " names port \"" + wanted
                                         + "\", but the pod's named ports are " + names));
+    }
+
+    /** Returns the containers that no mesh has injected. */
+    static List<Container> appContainers(Pod pod) {
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> !MeshProxy.isPartOfMesh(container))
+                .toList();
     }
 
     private static PortRedirection none(String problem) {

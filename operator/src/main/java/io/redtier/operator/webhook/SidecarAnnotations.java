@@ -18,7 +18,7 @@ import java.util.Set;
 record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<String> mistakes) {
 
     private static final String TRUSTED_PROXIES = "redtier.io/trusted-proxies";
-    private static final String APP_PROTOCOL = "redtier.io/app-protocol";
+    static final String APP_PROTOCOL = "redtier.io/app-protocol";
     private static final Set<String> PROTOCOLS = Set.of("Http1", "H2c");
 
     static SidecarAnnotations of(Pod pod) {
@@ -34,6 +34,7 @@ record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<
                     + "\" is not a supported protocol; use Http1 or H2c");
             protocol = null;
         }
+        mistakes.addAll(LocalApiAnnotations.of(pod).mistakes());
         return new SidecarAnnotations(said == null ? null : proxies.networks(), protocol, List.copyOf(mistakes));
     }
 

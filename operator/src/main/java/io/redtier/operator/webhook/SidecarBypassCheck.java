@@ -3,6 +3,8 @@ package io.redtier.operator.webhook;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
+import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
+import io.redtier.crds.conditions.Reason;
 import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
@@ -17,13 +19,9 @@ import java.util.Optional;
 /**
  * A bypass: requests reach an app without the sidecar that its pods ask for.
  *
- * @param reason CamelCase, for programs
  * @param message which Service and port or what about the pods, and what to write instead
  */
-public record SidecarBypassCheck(String reason, String message) {
-
-    private static final String NOT_INJECTED = "NotInjected";
-    private static final String TARGET_PORT_IS_NUMBER = "TargetPortIsNumber";
+public record SidecarBypassCheck(Reason reason, String message) {
 
     /**
      * All of them, for one workload; empty if there is none. Pure.
@@ -39,8 +37,8 @@ public record SidecarBypassCheck(String reason, String message) {
                 .filter(Objects::nonNull)
                 .distinct()
                 .sorted()
-                .forEach(refusal -> found.add(
-                        new SidecarBypassCheck(NOT_INJECTED, PublishedNames.text(workload) + ": " + refusal)));
+                .forEach(refusal -> found.add(new SidecarBypassCheck(
+                        NotIntercepted.NOT_INJECTED, PublishedNames.text(workload) + ": " + refusal)));
         missed(workload, pods).ifPresent(found::add);
         services.stream()
                 .sorted(Comparator.comparing(service -> service.getMetadata().getName()))
@@ -59,7 +57,7 @@ public record SidecarBypassCheck(String reason, String message) {
         return missed == 0
                 ? Optional.empty()
                 : Optional.of(new SidecarBypassCheck(
-                        NOT_INJECTED,
+                        NotIntercepted.NOT_INJECTED,
                         PublishedNames.text(workload) + ": " + missed + " of " + pods.size()
                                 + " pods have no sidecar because no webhook responded (check chart values"
                                 + " injection.enabled and injection.port); kubectl rollout restart -n "
@@ -92,7 +90,7 @@ public record SidecarBypassCheck(String reason, String message) {
 
     private static SidecarBypassCheck past(Service service, ServicePort port, InjectedPod pod) {
         return new SidecarBypassCheck(
-                TARGET_PORT_IS_NUMBER,
+                NotIntercepted.TARGET_PORT_IS_NUMBER,
                 "Service " + service.getMetadata().getNamespace() + "/"
                         + service.getMetadata().getName() + ", port " + port.getPort() + ": its targetPort "
                         + number(port) + " is the app's own port number, so traffic bypasses the sidecar; set "

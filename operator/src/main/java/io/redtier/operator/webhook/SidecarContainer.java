@@ -9,8 +9,8 @@ import io.fabric8.kubernetes.api.model.LifecycleHandler;
 import io.fabric8.kubernetes.api.model.LifecycleHandlerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.image.ImageSettings;
 import io.redtier.operator.image.ProxyEnvironment;
 import io.redtier.operator.image.SidecarImage;
@@ -50,16 +50,11 @@ final class SidecarContainer {
                 // A native sidecar: it starts before the app and ends after it.
                 .withRestartPolicy("Always")
                 .withEnv(environment(redirection, annotations, settings, quietToken))
-                .addNewPort()
-                .withName(redirection.port().getName())
-                .withContainerPort(PORT)
-                .withProtocol("TCP")
-                .endPort()
-                .addNewPort()
-                .withName(METRICS)
-                .withContainerPort(MANAGEMENT)
-                .withProtocol("TCP")
-                .endPort()
+                .withPorts(
+                        redirection.port() == null
+                                ? List.of()
+                                : List.of(PodParts.port(redirection.port().getName(), PORT)))
+                .addToPorts(PodParts.port(METRICS, MANAGEMENT))
                 .withStartupProbe(probe("/health/live", 1, 60))
                 .withReadinessProbe(probe("/health/ready", 5, 1))
                 .editResources()
@@ -85,11 +80,14 @@ final class SidecarContainer {
             SidecarAnnotations annotations,
             InjectionSettings settings,
             String quietToken) {
-        List<EnvVar> environment = new ArrayList<>(List.of(
-                new EnvVar("REDTIER_LISTEN_PORT", Integer.toString(PORT), null),
-                new EnvVar(PORT_OF_APP, Integer.toString(redirection.port().getContainerPort()), null),
-                new EnvVar("REDTIER_MANAGEMENT_PORT", Integer.toString(MANAGEMENT), null),
-                new EnvVar("REDTIER_QUIET_TOKEN", quietToken, null)));
+        List<EnvVar> environment = new ArrayList<>();
+        if (redirection.port() != null) {
+            environment.add(new EnvVar("REDTIER_LISTEN_PORT", Integer.toString(PORT), null));
+            environment.add(
+                    new EnvVar(PORT_OF_APP, Integer.toString(redirection.port().getContainerPort()), null));
+        }
+        environment.add(new EnvVar("REDTIER_MANAGEMENT_PORT", Integer.toString(MANAGEMENT), null));
+        environment.add(new EnvVar("REDTIER_QUIET_TOKEN", quietToken, null));
         List<String> trusted = annotations.trustedProxies() == null
                 ? TrustedProxies.of(settings).networks()
                 : annotations.trustedProxies();
@@ -157,14 +155,6 @@ final class SidecarContainer {
     }
 
     private static Probe probe(String path, int period, int failures) {
-        return new ProbeBuilder()
-                .withNewHttpGet()
-                .withPath(path)
-                .withNewPort(MANAGEMENT)
-                .endHttpGet()
-                .withPeriodSeconds(period)
-                .withTimeoutSeconds(3)
-                .withFailureThreshold(failures)
-                .build();
+        return SidecarImage.probe(MANAGEMENT, path, period, 3, failures);
     }
 }

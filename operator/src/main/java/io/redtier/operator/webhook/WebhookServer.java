@@ -2,6 +2,7 @@ package io.redtier.operator.webhook;
 
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.redtier.operator.DaemonThreads;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -57,15 +58,13 @@ public class WebhookServer {
     private final InjectionRoute route;
     private final InjectionSettings.WebhookSettings settings;
     private final String host;
-    private final ScheduledExecutorService keeper = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "webhook-keeper");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService keeper =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("webhook-keeper"));
 
     private Vertx vertx;
     private volatile HttpServer server;
     private volatile ServerCertificate served;
+    private volatile ServerCertificate managed;
     private volatile String problem = "the admission webhook has not responded yet";
     private volatile Instant end;
 
@@ -94,6 +93,14 @@ public class WebhookServer {
         return settings.port().isEmpty() || served != null ? Optional.empty() : Optional.of(problem);
     }
 
+    /** Sets the certificate that the operator manages, with its key, both in PEM. */
+    void present(String certificate, String key) {
+        managed = new ServerCertificate(Buffer.buffer(certificate), Buffer.buffer(key));
+        if (served == null) {
+            keeper.execute(this::keep);
+        }
+    }
+
     /** Whether the files hold something that it can't serve with. */
     boolean hasTrouble() {
         return !problem.isEmpty();
@@ -105,7 +112,12 @@ public class WebhookServer {
      */
     private void keep() {
         try {
-            ServerCertificate found = ServerCertificate.read(settings);
+            ServerCertificate found =
+                    settings.certificateNamespace().isPresent() ? managed : ServerCertificate.read(settings);
+            if (found == null) {
+                problem = "the admission webhook has no certificate yet; if this lasts, see the operator's log";
+                return;
+            }
             if (!found.equals(served)) {
                 take(found);
                 LOG.infof(
@@ -114,8 +126,8 @@ public class WebhookServer {
             }
             problem = "";
         } catch (IOException | RuntimeException e) {
-            String message =
-                    "the admission webhook cannot serve with the certificate " + settings.certificate() + ": " + e;
+            String message = "the admission webhook cannot serve with the certificate "
+                    + (managed == null ? settings.certificate() : CertificateStore.SECRET) + ": " + e;
             if (!message.equals(problem)) {
                 LOG.errorf(
                         "%s. Will retry%s",

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class PasswordConsentTest {
 
-    private static final StatusCondition READY = StatusCondition.isTrue("Ready", "Serving", "shop-0 takes writes");
+    private static final StatusCondition READY = TestConditions.isTrue("Ready", "Serving", "shop-0 takes writes");
 
     private final Map<String, Secret> secrets =
             new HashMap<>(Map.of("own", secret(Map.of("redtier.io/use", "allowed")), "foreign", secret(Map.of())));

@@ -15,7 +15,7 @@ class UserRemovalTest {
 
     private static final Instant SINCE = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration LEAST = Duration.ofSeconds(30);
-    private static final UserRemoval LEAVE = new UserRemoval(SINCE, 8);
+    private static final UserRemoval LEAVE = new UserRemoval(SINCE, 8, Set.of());
 
     @Test
     void isOverWhenNoInstanceRunsAnEarlierDocument() {

@@ -28,7 +28,7 @@ class NamespaceLimitsCacheMockTest {
         assertThat(cache.get(IDLE).quotas()).isEmpty();
 
         int known = 0;
-        for (RedisCluster busy : List.of(cluster(2, "Exporting"), cluster(1, PodAdmission.REJECTED))) {
+        for (RedisCluster busy : List.of(cluster(2, "Exporting"), cluster(1, "PodRejected"))) {
             addQuota("team-" + known);
             clock.advance(Duration.ofSeconds(30));
             assertThat(cache.get(IDLE).quotas()).hasSize(known);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.schedule.CronSchedule;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -140,7 +140,7 @@ class BackupPlanTest {
         assertThatThrownBy(() ->
                         BackupPlan.order(Backups.byHand("one", "2026-12-20T03:00:05Z"), cluster, objects, List.of()))
                 .isInstanceOfSatisfying(
-                        Obstacle.class, e -> assertThat(e.reason()).isEqualTo(reason))
+                        Obstacle.class, e -> assertThat(e.reason().name()).isEqualTo(reason))
                 .hasMessageContaining(message);
     }
 }

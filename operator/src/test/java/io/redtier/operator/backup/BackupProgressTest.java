@@ -3,9 +3,9 @@ package io.redtier.operator.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.backup.BackupPhase;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.operator.status.ArgoCdHealth;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,8 +2,10 @@ package io.redtier.operator.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.RetentionSpec;
+import io.redtier.crds.storage.BackupDestination;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,21 @@ class RetentionTest {
                 .extracting(backup -> backup.getMetadata().getName())
                 .containsExactly("c");
         assertThat(Retention.outdatedFailures(ALL.subList(0, 4))).isEmpty();
+    }
+
+    @Test
+    void backupsFromBeforeAChangeOfTheKmsKeyStillExpire() {
+        BackupDestination current = destination("s3: {bucket: backups, kmsKeyId: alias/new}");
+
+        assertThat(Retention.isSamePlace(current, destination("s3: {bucket: backups}")))
+                .isTrue();
+        assertThat(Retention.isSamePlace(current, destination("s3: {bucket: other, kmsKeyId: alias/new}")))
+                .isFalse();
+        assertThat(current.getS3().getKmsKeyId()).isEqualTo("alias/new");
+    }
+
+    private static BackupDestination destination(String yaml) {
+        return Serialization.unmarshal(yaml, BackupDestination.class);
     }
 
     private static List<String> expired(int count, String maxAge) {

@@ -100,13 +100,13 @@ class ChartLifeIT {
                         policy().getMetadata().getFinalizers())
                 .isEmpty());
         follow(notes);
-        assertThat(images("default")).as("of new pods").containsOnly("docker.io/library/redis:8.2");
+        assertThat(images("default")).as("of new pods").containsOnly("docker.io/library/redis:8.8");
         assertThat(pods("shop")).isEqualTo(pods);
 
         withdrawalSurvivesTheOperator();
 
         List<String> all = pods("default");
-        shell.run("helm rollback " + RELEASE);
+        shell.run("helm rollback " + RELEASE + "; kubectl api-resources");
         shell.run("kubectl -n default wait --for=condition=Ready rediscluster/first --timeout=5m");
         assertThat(pods("default")).isEqualTo(all);
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -18,13 +20,16 @@ class BoundedRepliesTest {
     private static final long LARGEST = 1000;
 
     private static BoundedReplies replies(String sent, int atOnce, Duration longest) {
-        InputStream pieces = new ByteArrayInputStream(sent.getBytes(StandardCharsets.UTF_8)) {
+        return new BoundedReplies(pieces(sent, atOnce), LARGEST, longest, false);
+    }
+
+    private static InputStream pieces(String sent, int atOnce) {
+        return new ByteArrayInputStream(sent.getBytes(StandardCharsets.UTF_8)) {
             @Override
             public synchronized int read(byte[] buffer, int offset, int length) {
                 return super.read(buffer, offset, Math.min(length, atOnce));
             }
         };
-        return new BoundedReplies(pieces, LARGEST, longest);
     }
 
     @ParameterizedTest
@@ -69,5 +74,34 @@ class BoundedRepliesTest {
     void aReplyThatComesLetterByLetterEndsInTime() {
         assertThatThrownBy(() -> replies("+PONG\r\n", 1, Duration.ZERO).readAllBytes())
                 .hasMessageContaining("took longer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 100_000})
+    void shortensLongStringsAndCountsOnlyWhatIsKept(int atOnce) throws IOException {
+        int limit = ShortenedStrings.LIMIT;
+        String start = "b".repeat(limit);
+        String reply = "*3\r\n" + bulk("a".repeat(limit)) + "%s" + bulk("d") + "+OK\r\n";
+        String length =
+                new String(ByteBuffer.allocate(8).putLong(limit + 200_000).array(), StandardCharsets.ISO_8859_1);
+        InputStream sent = pieces(reply.formatted(bulk(start + "c".repeat(200_000))), atOnce);
+
+        byte[] received = new BoundedReplies(sent, 3L * limit, Duration.ofMinutes(1), true).readAllBytes();
+
+        assertThat(received).asString(StandardCharsets.ISO_8859_1).isEqualTo(reply.formatted(bulk(start + length)));
+        assertThat(ShortenedStrings.originalLength((start + length).getBytes(StandardCharsets.ISO_8859_1)))
+                .hasValue(limit + 200_000);
+    }
+
+    private static String bulk(String text) {
+        return "$" + text.length() + "\r\n" + text + "\r\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+PO", "$4\r\nPO", "*2\r\n:1\r\n"})
+    void aTruncatedReplyCountsAsAClosedConnection(String sent) {
+        assertThatThrownBy(() -> replies(sent, 100, Duration.ofMinutes(1)).readAllBytes())
+                .isInstanceOf(EOFException.class)
+                .matches(ConnectionRefusal::isClosed);
     }
 }

@@ -7,6 +7,7 @@ import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.status.Conditions;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ class ExternalStatusTest {
         Look look = new Look(
                 Optional.empty(),
                 List.of(new ExternalNodeStatus("redis.example.com:6379", NodeRole.Primary)),
-                List.of(ServerInfo.parse("redis_version:" + version)),
+                List.of(InfoReply.parse("redis_version:" + version)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.ForeignServers;
 import io.redtier.operator.policy.RedisProcess;
-import io.redtier.operator.status.StatusCondition;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;

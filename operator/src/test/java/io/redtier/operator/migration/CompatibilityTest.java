@@ -2,9 +2,10 @@ package io.redtier.operator.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.operator.migration.Compatibility.Target;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.protocol.InfoReply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,7 @@ class CompatibilityTest {
     void onlyAFenceThatStopsScriptsIsUsed(String version, boolean usable) {
         String source = "redis_version:" + version;
 
-        assertThat(SourceFence.stopsScripts(NodeInfo.parse(source))).isEqualTo(usable);
+        assertThat(SourceFence.stopsScripts(InfoReply.parse(source))).isEqualTo(usable);
         assertThat(check(source, "redis_version:7.0.15", ShardSlots.NONE)
                         .message()
                         .contains("stop the writers yourself"))
@@ -97,7 +98,7 @@ class CompatibilityTest {
 
     private static StatusCondition check(String source, String target, ShardSlots slots) {
         SourceFacts facts = new SourceFacts(
-                "old:6379", NodeInfo.parse(source), slots, Optional.empty(), true, true, Optional.empty());
-        return Compatibility.of(Mode.Cluster, List.of(facts), new Target(Mode.Cluster, NodeInfo.parse(target), 1));
+                "old:6379", InfoReply.parse(source), slots, Optional.empty(), true, true, Optional.empty());
+        return Compatibility.of(Mode.Cluster, List.of(facts), new Target(Mode.Cluster, InfoReply.parse(target), 1));
     }
 }

@@ -3,6 +3,8 @@ package io.redtier.operator.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.SourceStatus;
@@ -10,7 +12,7 @@ import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.config.RedisConf;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -134,8 +136,8 @@ class CutOverIT extends MigrationFixture {
     }
 
     private static void awaitCopied(RedisProcess source, RedisProcess copy) {
-        long offset = NodeInfo.parse(on(source, Jedis::info)).offset();
-        until(() -> NodeInfo.parse(on(copy, Jedis::info)).offset(), reached -> reached >= offset);
+        long offset = InfoReply.parse(on(source, Jedis::info)).offset();
+        until(() -> InfoReply.parse(on(copy, Jedis::info)).offset(), reached -> reached >= offset);
     }
 
     @Test
@@ -147,7 +149,7 @@ class CutOverIT extends MigrationFixture {
         Copies rejecting = new Copies(copy) {
             @Override
             public void commit(String writeCounters) throws Obstacle {
-                throw new Obstacle("PromotionNotRecorded", "403");
+                throw new Obstacle(Promoted.PROMOTION_NOT_RECORDED, "403");
             }
         };
         Copies crashing = new Copies(copy) {

@@ -1,10 +1,10 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.migration.audit.CopyDamage;
 import io.redtier.operator.migration.audit.CopyMemory;
 import io.redtier.operator.migration.audit.NodeReading;
 import io.redtier.operator.migration.audit.ServerSettings;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,14 @@ package io.redtier.operator.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.operator.externalredis.ExternalAccess.Login;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.migration.Compatibility.Target;
 import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.status.Brief;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -20,11 +21,11 @@ class SourceCheckIT extends MigrationFixture {
     void eachProblemHasARemedyAndTheSourceIsNeverModified() {
         RedisProcess source = primary();
         RedisProcess node = servers.redis("--maxmemory", "4mb");
-        Target target = new Target(Mode.Sentinel, NodeInfo.parse(on(node, Jedis::info)), 4);
+        Target target = new Target(Mode.Sentinel, InfoReply.parse(on(node, Jedis::info)), 4);
         ExternalNodes admin = external(Mode.Standalone, source.host());
         on(source, jedis -> jedis.set("key", "value"));
         Object settings = on(source, jedis -> jedis.configGet("*"));
-        String changes = NodeInfo.parse(on(source, Jedis::info)).text("rdb_changes_since_last_save");
+        String changes = InfoReply.parse(on(source, Jedis::info)).text("rdb_changes_since_last_save");
 
         assertCheck(admin, target, "ChecksPassed", "1 keys");
         assertThat(SourceCheck.run(admin, Optional.empty()).condition().reason())
@@ -45,7 +46,7 @@ class SourceCheckIT extends MigrationFixture {
                 "stop the writers yourself");
         assertCheck(admin, new Target(Mode.Cluster, target.info(), 1), "ModeMismatch", "mode: Sentinel");
 
-        NodeInfo after = NodeInfo.parse(on(source, Jedis::info));
+        InfoReply after = InfoReply.parse(on(source, Jedis::info));
         assertThat(after.fields())
                 .containsEntry("total_forks", "0")
                 .containsEntry("sync_full", "0")

@@ -151,15 +151,19 @@ public final class PolicyWorld implements AutoCloseable {
                 clock);
         PolicyReconciliation control = new PolicyReconciliation(
                 watch,
-                publisher,
-                reports,
+                new PolicyPublication(
+                        watch,
+                        publisher,
+                        reports,
+                        services,
+                        settings.policy(),
+                        Settings.with(Map.of("redtier.cluster-domain", "example.internal"))
+                                .operator()),
                 reporter,
                 emptying,
                 new QuotaRequests(watch, kubernetes, documents, clock),
                 suspended,
-                services,
                 new PolicyUsage(watch, usage),
-                settings.policy(),
                 clock);
         OrphanedUsers orphanedUsers =
                 new OrphanedUsers(watch, publisher, kubernetes, documents, reporter, settings.policy(), clock);

@@ -111,6 +111,7 @@ class RateLimitServiceMockTest {
         assertThat(shop.condition("edge", "Enforced", "ServiceNotReady")).contains("no ready pod");
         assertThat(shop.condition("edge", "GatewayConnected", "NoCallsYet")).contains("kubectl redtier gateway edge");
         GatewayStatus gateway = shop.status("edge").getGateway();
+        assertThat(gateway.getClusterDomain()).isEqualTo("example.internal");
         assertThat(gateway.getHost()).isEqualTo("redtier-ratelimit.edge-status.svc");
         assertThat(gateway.getRoutes())
                 .extracting(RouteStatus::getName, RouteStatus::getHosts, RouteStatus::getPaths)
@@ -180,6 +181,7 @@ class RateLimitServiceMockTest {
         awaitMessage(shop, "HTTPRoute a does not exist");
         shop.httpRoute("a", "a.example");
         shop.condition("edge", "Accepted", "Accepted");
+        aSectionIsReportedForEachGateway(shop);
 
         world.deny("/httproutes");
         awaitMessage(shop, "may not list httproutes.gateway.networking.k8s.io");
@@ -195,6 +197,43 @@ class RateLimitServiceMockTest {
                 .as("a gateway that still calls the service gets an answer")
                 .isNotNull();
         shop.policy("edge").delete();
+    }
+
+    private void aSectionIsReportedForEachGateway(RouteObjects shop) {
+        String route = """
+                apiVersion: gateway.networking.k8s.io/v1
+                kind: HTTPRoute
+                metadata: {namespace: %s, name: b}
+                spec:
+                  parentRefs: [{name: inner, namespace: infra, sectionName: https}]
+                  hostnames: [b.example]
+                  rules: [{name: %s, matches: [{path: {value: /orders}}]}, {matches: [{path: {value: /}}]}]
+                """;
+        shop.apply(route.formatted(shop.namespace(), "other"));
+        shop.policy("section", """
+                {group: gateway.networking.k8s.io, kind: HTTPRoute, name: a}, \
+                {group: gateway.networking.k8s.io, kind: HTTPRoute, name: b, sectionName: orders}""", PROXY);
+        awaitAncestors(shop, shop.namespace() + "/edge/null Accepted", "infra/inner/https TargetNotFound");
+
+        shop.apply(route.formatted(shop.namespace(), "orders"));
+        awaitAncestors(shop, shop.namespace() + "/edge/null Accepted", "infra/inner/https Accepted");
+        assertThat(shop.status("section").getGateway().getRoutes())
+                .extracting(RouteStatus::getSectionName, RouteStatus::getPaths)
+                .contains(tuple("orders", List.of("/orders")));
+        shop.policy("section").delete();
+        shop.document(published -> assertThat(names(published)).containsExactly("HTTPRoute/a"));
+    }
+
+    private void awaitAncestors(RouteObjects shop, String... expected) {
+        world.eventually("the ancestors", () -> {
+            assertThat(shop.status("section")).isNotNull();
+            assertThat(shop.status("section").getAncestors())
+                    .extracting(entry -> entry.getAncestorRef().getNamespace() + "/"
+                            + entry.getAncestorRef().getName() + "/"
+                            + entry.getAncestorRef().getSectionName() + " "
+                            + entry.getConditions().get(0).getReason())
+                    .containsExactly(expected);
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.Generations;
 import io.redtier.operator.policy.model.Generations.Published;
@@ -60,7 +61,7 @@ class RunningInstanceIT {
             PolicyDocument strict = document(clusters, Map.of("strict", oneAnHour("strict")));
             PolicyDocument first = Generations.number(strict, List.of(), Instant.now());
             Map<ClusterId, ClusterEndpoint> endpoints =
-                    Map.of(SHOP, new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD));
+                    Map.of(SHOP, new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD, Transport.PLAIN));
             Map<ClusterId, String> problems = new TreeMap<>();
             RedisDocumentSync mirror = mirror();
             mirror.write(endpoints, first, Generations.json(first), problems);

@@ -95,7 +95,9 @@ class TenantFaultsIT {
         Map<ClusterId, String> problems = new HashMap<>();
         new RedisDocumentSync(tenant, new RedisDocuments(CONNECTOR), backoff, Clock.systemUTC(), PATIENCE)
                 .allow(
-                        Map.of(shared, new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD)),
+                        Map.of(
+                                shared,
+                                new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD, Transport.PLAIN)),
                         Map.of(shared, AclUser.withPassword(tenant, PASSWORD, List.of(keys, command))),
                         problems);
         return problems;

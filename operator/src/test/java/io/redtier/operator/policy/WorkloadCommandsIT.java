@@ -6,6 +6,7 @@ import io.redtier.operator.ServerLine;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
@@ -59,7 +60,10 @@ class WorkloadCommandsIT {
             new RedisDocuments(Settings.with(
                                     Map.of("redtier.redis.connect-timeout", "20s", "redtier.redis.read-timeout", "20s"))
                             .operator())
-                    .define(new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD), redis.host(), user);
+                    .define(
+                            new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD, Transport.PLAIN),
+                            redis.host(),
+                            user);
             jedis.aclSetUser("before", BEFORE.toArray(String[]::new));
 
             Map<String, Integer> commands = commands(jedis);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
@@ -52,7 +53,10 @@ class WorkloadRightsIT {
     void itDoesWhatItsPoliciesNeedAndNothingElse() {
         try (RedisProcess server = RedisProcess.start(directory, PASSWORD)) {
             AclUser user = user("catalog:", "rl:shop:limits:");
-            redis.define(new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD), server.host(), user);
+            redis.define(
+                    new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD, Transport.PLAIN),
+                    server.host(),
+                    user);
             try (Jedis jedis = as(server, user)) {
                 Isolation.assertHolds(jedis, CATALOG);
             }
@@ -95,7 +99,7 @@ class WorkloadRightsIT {
                 jedis.set("catalog:1", "x");
 
                 redis.define(
-                        new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD),
+                        new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD, Transport.PLAIN),
                         server.host(),
                         user("books:"));
 

@@ -52,6 +52,7 @@ class AclUsersIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void underSentinelAUserIsThereAfterAFailoverAndOnANodeThatIsNew() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "acl-sentinel", SENTINEL + REPORTS)) {
             secret(shop, "admin", "of everything");

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Service;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -36,7 +37,7 @@ class ClientAccessTest {
         List<Service> left = List.of(serviceOf(earlier));
         assertThat(ClientAccess.missing(cluster, left, true, Optional.empty()))
                 .get()
-                .extracting(BlockingError::reason)
+                .extracting(one -> one.reason().name())
                 .isEqualTo("ServiceMissing");
         cluster.getSpec().setPaused(true);
         assertThat(ClientAccess.missing(cluster, left, true, Optional.empty()))
@@ -45,7 +46,7 @@ class ClientAccessTest {
                 .asString()
                 .endsWith("Remove spec.paused to have it created");
 
-        BlockingError taken = new BlockingError("NameTaken", "Delete or rename Service shop");
+        BlockingError taken = new BlockingError(ConfigurationApplied.NAME_TAKEN, "Delete or rename Service shop");
         assertThat(ClientAccess.missing(cluster, List.of(), true, Optional.of(taken)))
                 .contains(taken);
         assertThat(ClientAccess.missing(cluster, services, true, Optional.of(taken)))
@@ -61,7 +62,7 @@ class ClientAccessTest {
 
         assertThat(ClientAccess.wrongEndpoint(cluster, List.of(leadNoMore, leads), List.of(leadNoMore)))
                 .get()
-                .extracting(BlockingError::reason)
+                .extracting(one -> one.reason().name())
                 .isEqualTo("NoEndpoint");
         assertThat(ClientAccess.wrongEndpoint(cluster, List.of(leadNoMore, leads), List.of(leads)))
                 .isPresent();
@@ -79,6 +80,6 @@ class ClientAccessTest {
     }
 
     private static NodeView node(int i, String label) {
-        return new NodeView("shop-" + i, i, "u" + i, "10.0.0." + i, State.UP, false, label, Data.NONE);
+        return new NodeView("shop-" + i, "u" + i, "10.0.0." + i, State.UP, false, label, Data.NONE);
     }
 }

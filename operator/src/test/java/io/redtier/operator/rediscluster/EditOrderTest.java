@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -14,7 +15,6 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.status.ClusterConditions;
-import io.redtier.operator.rediscluster.storage.VolumeExpansion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +67,8 @@ class EditOrderTest {
         ClusterObservation refused = settle();
         assertThat(operation.rollout().refusal()).isPresent();
         assertThat(operation.set.replicas()).isEqualTo(6);
-        assertThat(condition(refused, ClusterConditions.CONFIGURATION_APPLIED)).startsWith("False RolloutFailed");
-        assertThat(condition(refused, ClusterConditions.PROGRESSING)).contains("later: ScaleIn to 3 data pods");
+        assertThat(condition(refused, "ConfigurationApplied")).startsWith("False RolloutFailed");
+        assertThat(condition(refused, "Progressing")).contains("later: ScaleIn to 3 data pods");
 
         cluster.getSpec().setVersion("7.2");
         operation.edited();
@@ -84,7 +84,7 @@ class EditOrderTest {
         ClusterObservation waits = settle();
         assertThat(operation.set.replicas()).isEqualTo(6);
         String id = waits.approvalNeeded().orElseThrow().approvals().get(0).id();
-        assertThat(condition(waits, ClusterConditions.CONFIGURATION_APPLIED))
+        assertThat(condition(waits, "ConfigurationApplied"))
                 .endsWith("kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=" + id);
 
         cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, id));
@@ -100,16 +100,17 @@ class EditOrderTest {
         template("128Mi");
         ClusterObservation waits = settle();
         String id = waits.approvalNeeded().orElseThrow().approvals().get(0).id();
-        assertThat(condition(waits, ClusterConditions.CONFIGURATION_APPLIED))
+        assertThat(condition(waits, "ConfigurationApplied"))
                 .startsWith("False RestartNeedsApproval")
                 .contains("shop-0 (", " keys)", "Set replicas: 1")
                 .endsWith("kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=" + id);
-        BlockingError full = new BlockingError(VolumeExpansion.REFUSED, "the volumes stay as they are");
-        assertThat(condition(waits, ClusterConditions.CONFIGURATION_APPLIED, Optional.of(full)))
+        BlockingError full =
+                new BlockingError(ConfigurationApplied.VOLUMES_NOT_RESIZED, "the volumes stay as they are");
+        assertThat(condition(waits, "ConfigurationApplied", Optional.of(full)))
                 .startsWith("False VolumesNotResized the volumes stay as they are; ")
                 .endsWith("redtier.io/approve=" + id);
-        assertThat(condition(waits, ClusterConditions.PROGRESSING)).startsWith("False RestartNeedsApproval");
-        assertThat(condition(waits, ClusterConditions.DEGRADED)).startsWith("False");
+        assertThat(condition(waits, "Progressing")).startsWith("False RestartNeedsApproval");
+        assertThat(condition(waits, "Degraded")).startsWith("False");
 
         template("160Mi");
         cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, id));
@@ -132,7 +133,7 @@ class EditOrderTest {
                 new ClusterState(error, operation.rollout(), observation, ready, Optional.empty(), Optional.empty());
         RedisClusterStatus before = new RedisClusterStatus();
         before.setConditions(List.of(new ConditionBuilder()
-                .withType(ClusterConditions.READY)
+                .withType("Ready")
                 .withStatus("True")
                 .withReason("Serving")
                 .build()));

@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
+import io.redtier.operator.FewerTries;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
@@ -21,11 +22,13 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /**
  * What holds however a RedisCluster is edited, also while an earlier edit is being carried out: nothing that was acknowledged is lost
  * unless a person allows it, and whatever is refused names a way out that works.
  */
+@AddLifecycleHook(FewerTries.class)
 class EditsPropertyTest {
 
     /** How many times as many are tried: {@code -Dedits.rounds=100}. */
@@ -131,7 +134,7 @@ class EditsPropertyTest {
         private void dealWith(BlockingError volumes) {
             Mode held = operation.modeOnVolumes();
             assertThat(volumes.message()).contains("apply it with mode: " + held, "kubectl delete pvc");
-            note(volumes.reason());
+            note(volumes.reason().name());
             if (random.nextBoolean()) {
                 become(held);
             } else {

@@ -3,14 +3,19 @@ package io.redtier.operator.rediscluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.tls.CertManager;
+import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -70,6 +75,50 @@ class GivenCertificateIT {
                 assertThat(client.set("some", "value")).isEqualTo("OK");
             }
         }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    void theCertificateAndItsSecretAreDeletedWithCertManagerAndWithTheRedisCluster() {
+        KubernetesClient client = kubernetes.client();
+        client.resource(CertManager.DEFINITION).serverSideApply();
+        String spec = "mode: Standalone\nmemory: {maxMemory: 64Mi}\nversion: \"7.0\"\n";
+        String requested = spec + "tls: {certManager: {issuerRef: {name: company}, caSecretRef: {name: root}}}\n";
+        Resource<Secret> issued = client.secrets().inNamespace("cleanup").withName("shop-cert-manager");
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "cleanup", requested)) {
+            shop.awaitCondition("ConfigurationApplied", "False", "CertificateRefused");
+            assertThat(shop.condition("ConfigurationApplied").get().getMessage())
+                    .contains("there is no Secret root");
+            GivenCertificates root = GivenCertificates.of("127.0.0.1");
+            client.resource(root.secret("cleanup", "root")).create();
+            awaitOwned(new CertManager(client, "cleanup"), issued);
+            shop.awaitHealthy();
+            assertThat(shop.binding().get("ca.crt")).contains(root.authority());
+
+            shop.apply(spec + "tls: {}\n");
+            await("the Secret is deleted").atMost(ClusterUnderTest.PATIENCE).until(() -> issued.get() == null);
+            assertThat(client.genericKubernetesResources("cert-manager.io/v1", "Certificate")
+                            .inNamespace("cleanup")
+                            .list()
+                            .getItems())
+                    .isEmpty();
+
+            shop.apply(requested);
+            awaitOwned(new CertManager(client, "cleanup"), issued);
+            client.resources(RedisCluster.class)
+                    .inNamespace("cleanup")
+                    .withName("shop")
+                    .delete();
+            await("the Secret is collected").atMost(ClusterUnderTest.PATIENCE).until(() -> issued.get() == null);
+        }
+    }
+
+    private static void awaitOwned(CertManager issuer, Resource<Secret> issued) {
+        await("the RedisCluster owns the issued Secret")
+                .atMost(ClusterUnderTest.PATIENCE)
+                .ignoreException(NullPointerException.class) // until the Certificate exists
+                .until(() -> issuer.issue()
+                        && !issued.get().getMetadata().getOwnerReferences().isEmpty());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import java.util.HashSet;
 import java.util.List;
@@ -40,9 +41,8 @@ public final class ObservedNodes {
                                             ip,
                                             1,
                                             ClusterSpec.topology(cluster).settings(),
+                                            Suspicion.NONE,
                                             false,
-                                            false,
-                                            0,
                                             others,
                                             replicas,
                                             replicas))
@@ -70,13 +70,12 @@ public final class ObservedNodes {
     }
 
     public static NodeView node(int i, State state, String label, Data data) {
-        return new NodeView("shop-" + i, i, "u" + i, "10.0.0." + i, state, false, label, data);
+        return new NodeView("shop-" + i, "u" + i, "10.0.0." + i, state, false, label, data);
     }
 
     public static NodeView with(NodeIssue issue, NodeView node) {
         return new NodeView(
                 node.pod(),
-                node.ordinal(),
                 node.uid(),
                 node.ip(),
                 node.state(),

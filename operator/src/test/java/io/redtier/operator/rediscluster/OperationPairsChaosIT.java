@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Starts two operations together on a RedisCluster with sentinels while a client writes. No confirmed write is lost, both operations
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
  */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
+@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
 class OperationPairsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(OperationPairsChaosIT.class);
@@ -90,7 +92,6 @@ class OperationPairsChaosIT {
         }
     }
 
-    /** Backups need the sidecar's jar, which only the full tier builds first. */
     private static List<List<Operation>> pairs(long seed) {
         List<List<Operation>> pairs = new ArrayList<>();
         for (Operation first : Operation.values()) {
@@ -100,8 +101,7 @@ class OperationPairsChaosIT {
         }
         Collections.shuffle(pairs, new Random(seed));
         return pairs.stream()
-                .filter(pair -> Tier.isFull() || !pair.contains(Operation.BACKUP))
-                .limit(Integer.getInteger("pairs.count", Tier.isFull() ? pairs.size() : 2))
+                .limit(Integer.getInteger("pairs.count", pairs.size()))
                 .toList();
     }
 

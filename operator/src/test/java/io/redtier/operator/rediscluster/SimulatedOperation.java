@@ -16,6 +16,7 @@ import io.redtier.operator.rediscluster.observation.ShardedObservation;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
@@ -134,7 +135,7 @@ final class SimulatedOperation {
         List<Pod> before = set.pods();
         set.write(
                 TemplateRollback.decide(
-                        desired(observation.dataPods()),
+                        desired(observation.topology().dataPods()),
                         set.get(),
                         rollout()
                                 .rollingUpdate()
@@ -190,7 +191,7 @@ final class SimulatedOperation {
     }
 
     boolean isDone(ClusterObservation observation) {
-        return observation.shortcomings().isEmpty()
+        return observation.health().shortcomings().isEmpty()
                 && observation.plan().problems().isEmpty()
                 && !rollout().isUnderWay()
                 && rollout().refusal().isEmpty()
@@ -205,7 +206,7 @@ final class SimulatedOperation {
         if (redis instanceof SimulatedShards shards) {
             shards.ask(ClusterSpec.shards(cluster));
             List<ShardNode> nodes = new ArrayList<>(shards.view().nodes());
-            absent(cluster, nodes.size()).forEach(node -> nodes.add(ShardNode.silent(node, "", "", "")));
+            absent(cluster, nodes.size()).forEach(node -> nodes.add(ShardNode.silent(node, PodPlacement.NONE)));
             return ShardedObservation.of(cluster, new ShardsView(nodes), replicas(), needsCopies);
         }
         SimulatedTier tier = (SimulatedTier) redis;
@@ -220,7 +221,7 @@ final class SimulatedOperation {
         ClusterObservation observation =
                 ClusterObservation.of(wanted, new ClusterView(nodes, seen.sentinels(), last, lastIp), replicas());
         observation.plan().primary().filter(NodeView::isPrimary).ifPresent(this::report);
-        tier.ask(ClusterSpec.topology(cluster), observation.barred());
+        tier.ask(ClusterSpec.topology(cluster), observation.sentinels().barred());
         return observation;
     }
 
@@ -234,7 +235,7 @@ final class SimulatedOperation {
     /** Pods that are wanted and were never made. */
     private static List<NodeView> absent(RedisCluster wanted, int present) {
         return IntStream.range(present, ClusterSpec.dataPods(wanted))
-                .mapToObj(i -> new NodeView("shop-" + i, i, "", "", State.STOPPED, false, "", Data.NONE))
+                .mapToObj(i -> new NodeView("shop-" + i, "", "", State.STOPPED, false, "", Data.NONE))
                 .toList();
     }
 

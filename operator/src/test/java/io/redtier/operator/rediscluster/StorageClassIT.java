@@ -11,7 +11,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -60,7 +59,7 @@ class StorageClassIT {
                     .hasMessageContaining("storageClassName");
         }
         try (ClusterUnderTest again = new ClusterUnderTest(kubernetes, NAMESPACE, SPEC.formatted("limited"))) {
-            again.awaitCondition("ConfigurationApplied", "False", VolumeClasses.OTHER_CLASS);
+            again.awaitCondition("ConfigurationApplied", "False", "VolumesOfAnotherClass");
             try (Jedis redis = again.connect("shop")) {
                 assertThat(redis.get("key-9")).isEqualTo("value-9");
             }

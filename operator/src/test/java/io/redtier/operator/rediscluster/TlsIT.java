@@ -89,11 +89,11 @@ class TlsIT {
 
     @Test
     void aRunningOneMovesToTlsAndBackWhileClientsWrite() {
-        moves("Sentinel"); // the only one with nodes that follow the others
+        moves("Standalone");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Standalone", "Cluster"})
+    @ValueSource(strings = {"Sentinel", "Cluster"})
     @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void soDoesOneOfEachOtherMode(String mode) {
         moves(mode);
@@ -115,6 +115,13 @@ class TlsIT {
 
                 shop.apply(spec);
                 awaitTls(shop, false);
+                // The RedisCluster is healthy for a moment before the pods are replaced once more.
+                await("no pod mounts a certificate")
+                        .atMost(ClusterUnderTest.PATIENCE)
+                        .until(() -> !shop.pods(Labels.REDIS).isEmpty()
+                                && shop.pods(Labels.REDIS).stream()
+                                        .flatMap(pod -> pod.getSpec().getVolumes().stream())
+                                        .noneMatch(volume -> volume.getName().equals("tls")));
                 shop.awaitHealthy();
                 writer.awaitProgress();
                 writer.assertNothingLostAndNoErrors();

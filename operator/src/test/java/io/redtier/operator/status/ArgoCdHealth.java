@@ -1,6 +1,7 @@
 package io.redtier.operator.status;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.StatusCondition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

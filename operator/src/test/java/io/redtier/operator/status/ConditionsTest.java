@@ -1,7 +1,7 @@
 package io.redtier.operator.status;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
+import static io.redtier.operator.status.TestConditions.isFalse;
+import static io.redtier.operator.status.TestConditions.isTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;

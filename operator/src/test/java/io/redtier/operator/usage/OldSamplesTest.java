@@ -8,9 +8,9 @@ import static io.redtier.operator.usage.Usages.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.usage.ClusterUsageStatus;
-import io.redtier.operator.status.StatusCondition;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

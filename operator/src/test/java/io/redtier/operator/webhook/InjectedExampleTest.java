@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ class InjectedExampleTest {
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();
-        Injection injection = Injection.of(pod, "shop", settings, "a-random-text-of-your-own");
+        Injection injection = Injection.of(pod, "shop", NamespaceLimits.NONE, settings, "a-random-text-of-your-own");
         assertThat(injection.warnings()).isEmpty();
         return injection.pod();
     }

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.webhook.SidecarAnnotations.TrustedProxies;
 import io.redtier.runtime.document.Workload;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -86,7 +87,9 @@ class InjectionTest {
     void injectsOnce() {
         Pod once = inject("true", "", "containers: [{name: a, ports: [{name: web, containerPort: 80}]}]")
                 .pod();
-        assertThat(Injection.of(once, "shop", SETTINGS, "another").pod()).isEqualTo(once);
+        assertThat(Injection.of(once, "shop", NamespaceLimits.NONE, SETTINGS, "another")
+                        .pod())
+                .isEqualTo(once);
     }
 
     @Test
@@ -241,7 +244,7 @@ class InjectionTest {
                 "hostNetwork");
         Pod bare = pod("metadata: {name: p, labels: {redtier.io/inject: 'true'}}\nspec: {containers: [{name: a}]}");
         assertRefused(
-                Injection.of(bare, "shop", SETTINGS, TOKEN),
+                Injection.of(bare, "shop", NamespaceLimits.NONE, SETTINGS, TOKEN),
                 "pods of Deployments, StatefulSets, DaemonSets and other controllers only");
     }
 
@@ -305,7 +308,11 @@ class InjectionTest {
     private static Injection inject(String label, String annotations, String spec, InjectionSettings settings) {
         String metadata = OWNER + "\n" + LABELS.formatted(label) + "\n" + annotations;
         return Injection.of(
-                pod("metadata:\n" + metadata.indent(2) + "spec:\n" + spec.indent(2)), "shop", settings, TOKEN);
+                pod("metadata:\n" + metadata.indent(2) + "spec:\n" + spec.indent(2)),
+                "shop",
+                NamespaceLimits.NONE,
+                settings,
+                TOKEN);
     }
 
     private static Pod pod(String yaml) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.operator.admission.NamespaceLimits;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.List;
 import java.util.stream.Stream;
@@ -167,7 +168,7 @@ class MeshInjectionTest {
     }
 
     private static Injection inject(Pod pod) {
-        return Injection.of(pod, "shop", SETTINGS, "token");
+        return Injection.of(pod, "shop", NamespaceLimits.NONE, SETTINGS, "token");
     }
 
     private static Pod pod(String annotations, List<String> initContainers, List<String> containers) {

@@ -64,7 +64,7 @@ class SidecarBypassCheckTest {
 
         List<SidecarBypassCheck> bypasses = bypasses(List.of(withoutNames, withoutNames, onTheNode));
 
-        assertThat(bypasses).extracting(SidecarBypassCheck::reason).containsOnly("NotInjected");
+        assertThat(bypasses).extracting(one -> one.reason().name()).containsOnly("NotInjected");
         assertThat(bypasses)
                 .extracting(SidecarBypassCheck::message)
                 .satisfiesExactly(

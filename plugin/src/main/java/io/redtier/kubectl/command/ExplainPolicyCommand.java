@@ -57,9 +57,10 @@ final class ExplainPolicyCommand extends ClusterCommand {
                         + " (gRPC: " + gateway.getGrpcPort() + ")"),
                 Stream.ofNullable(gateway.getRoutes())
                         .flatMap(List::stream)
-                        .map(route -> Tree.leaf(SafeText.of(
-                                route.getKind() + "/" + route.getName() + ": " + listed(route.getPaths(), "all paths")
-                                        + " on " + listed(route.getHosts(), "all hosts"))))
+                        .map(route -> Tree.leaf(SafeText.of(route.getKind() + "/" + route.getName()
+                                + (route.getSectionName() == null ? "" : "/" + route.getSectionName()) + ": "
+                                + listed(route.getPaths(), "all paths")
+                                + " on " + listed(route.getHosts(), "all hosts"))))
                         .toList());
     }
 

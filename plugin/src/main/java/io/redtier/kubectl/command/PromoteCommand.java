@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
+import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kind;
@@ -30,22 +33,20 @@ import picocli.CommandLine.Parameters;
                 + " stops writes on the source permanently, and waits for the last write.")
 final class PromoteCommand extends ClusterCommand {
 
-    private static final String PROMOTED = "Promoted";
-
-    /** Reasons of the condition Promoted that waiting does not resolve. */
-    private static final Set<String> NEEDS_ACTION = Set.of(
-            "FenceDenied",
-            "AlreadyFenced",
-            "PermissionDenied",
-            "DataDiffers",
-            "SlotsChanged",
-            "CopyLost",
-            "CopyDiverged",
-            "CopyTooLarge",
-            "SettingsNeedApproval");
+    private static final String PROMOTED = Promoted.TYPE.name();
 
     /** Reasons of the conditions that only a forced promotion ignores. */
-    private static final Set<String> RISKS = Set.of("CopyDiverged", "CopyTooLarge", "SettingsNeedApproval");
+    private static final Set<Reason> RISKS =
+            Set.of(Promoted.COPY_DIVERGED, Promoted.COPY_TOO_LARGE, Promoted.SETTINGS_NEED_APPROVAL);
+
+    /** The other reasons of the condition Promoted that waiting does not resolve. */
+    private static final Set<Reason> NEEDS_ACTION = Set.of(
+            Promoted.FENCE_DENIED,
+            Promoted.ALREADY_FENCED,
+            SourceCompatible.PERMISSION_DENIED,
+            Promoted.DATA_DIFFERS,
+            Promoted.SLOTS_CHANGED,
+            Promoted.COPY_LOST);
 
     @Parameters(paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
@@ -160,8 +161,7 @@ final class PromoteCommand extends ClusterCommand {
         StringBuilder risks = new StringBuilder();
         for (JsonNode condition : cluster.at("/status/conditions")) {
             String type = condition.path("type").asText();
-            if (!type.equals(PROMOTED)
-                    && RISKS.contains(condition.path("reason").asText())) {
+            if (!type.equals(PROMOTED) && hasReason(condition, RISKS)) {
                 risks.append("Also, ")
                         .append(message(cluster, type).split("\\. ", 2)[0])
                         .append(". ");
@@ -224,7 +224,7 @@ final class PromoteCommand extends ClusterCommand {
                 || condition.path("observedGeneration").asLong() < generation) {
             return Optional.empty();
         }
-        if (NEEDS_ACTION.contains(condition.path("reason").asText())) {
+        if (hasReason(condition, NEEDS_ACTION) || hasReason(condition, RISKS)) {
             throw new PluginFailure(ExitCode.NOT_WELL, message + ". Not promoted; " + stillRequested(cluster));
         }
         if (!message.equals(lastProgress)) {
@@ -262,5 +262,11 @@ final class PromoteCommand extends ClusterCommand {
             }
         }
         return MissingNode.getInstance();
+    }
+
+    private static boolean hasReason(JsonNode condition, Set<Reason> reasons) {
+        return reasons.stream()
+                .map(Reason::name)
+                .anyMatch(condition.path("reason").asText()::equals);
     }
 }

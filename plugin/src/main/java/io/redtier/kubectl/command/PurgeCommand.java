@@ -2,6 +2,7 @@ package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
 import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.kubectl.kube.ExitCode;
@@ -31,8 +32,6 @@ final class PurgeCommand extends ClusterCommand {
 
     /** On a CachePolicy: which caches are to be emptied, and when that was asked for. */
     private static final String ANNOTATION = "redtier.io/empty";
-
-    private static final String NOT_EMPTIED = "CachesNotEmptied";
 
     private static final int MAX_TAGS = 100;
 
@@ -128,11 +127,8 @@ final class PurgeCommand extends ClusterCommand {
     }
 
     private static Optional<String> trouble(JsonNode policy) {
-        return Optional.ofNullable(StatusReader.read(policy, PolicyStatus.class).getConditions())
-                .orElse(List.of())
-                .stream()
-                .filter(condition -> NOT_EMPTIED.equals(condition.getType()))
-                .map(Condition::getMessage)
-                .findFirst();
+        return CachesNotEmptied.TYPE
+                .findIn(StatusReader.read(policy, PolicyStatus.class).getConditions())
+                .map(Condition::getMessage);
     }
 }

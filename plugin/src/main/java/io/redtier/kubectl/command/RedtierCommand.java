@@ -29,6 +29,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             QuotaCommand.class,
             GatewayCommand.class,
             ReportCommand.class,
+            PrepareRollbackCommand.class,
             CompletionCommand.class,
         })
 public final class RedtierCommand {

@@ -1,7 +1,7 @@
 package io.redtier.kubectl.explain;
 
+import io.redtier.httprules.routes.RouteTable;
 import io.redtier.runtime.document.PolicyDocument;
-import io.redtier.sidecar.routes.RouteTable;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;

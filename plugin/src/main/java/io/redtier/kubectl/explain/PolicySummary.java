@@ -6,6 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ClusterKind;
 import io.redtier.crds.ConditionDetail;
+import io.redtier.crds.conditions.ConditionCatalog;
+import io.redtier.crds.conditions.ConditionType;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.policy.CacheStatus;
 import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.crds.policy.PolicyStatus;
@@ -37,8 +42,7 @@ public record PolicySummary(
         List<Entry> entries,
         List<State> conditions) {
 
-    private static final List<String> REQUIRED = List.of("Accepted", "Enforced");
-    private static final List<String> OF_GATEWAYS = List.of("ServiceReady", "GatewayConnected");
+    private static final List<String> REQUIRED = List.of(Accepted.TYPE.name(), Enforced.TYPE.name());
 
     /** A cache or a limit. */
     public record Entry(String name, String activity) {}
@@ -67,7 +71,10 @@ public record PolicySummary(
         List<String> workloads = new ArrayList<>();
         policy.at("/spec/targetRefs")
                 .forEach(target -> workloads.add(
-                        target.path("kind").asText() + "/" + target.path("name").asText()));
+                        target.path("kind").asText() + "/" + target.path("name").asText()
+                                + (target.has("sectionName")
+                                        ? "/" + target.get("sectionName").asText()
+                                        : "")));
         return new PolicySummary(
                 policy.path("kind").asText(),
                 namespace,
@@ -80,8 +87,10 @@ public record PolicySummary(
                 status.getInstances() == null ? null : status.getInstances().getSummary(),
                 entries(status),
                 Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
-                        // These two only repeat another condition.
-                        .filter(condition -> !List.of("Reconciling", "Stalled").contains(condition.getType()))
+                        .filter(condition -> ConditionCatalog.POLICY
+                                .type(condition.getType())
+                                .filter(ConditionType::isInformational)
+                                .isEmpty())
                         .map(condition -> state(status, condition))
                         .toList());
     }
@@ -105,7 +114,7 @@ public record PolicySummary(
         return cache.getLoads() == null ? hits : hits + ", " + cache.getLoads() + " loads";
     }
 
-    /** The conditions that are not listed above exist only while something is wrong. */
+    /** A condition that is bad if True exists only while something is wrong. */
     private static State state(PolicyStatus status, Condition condition) {
         String type = condition.getType();
         return new State(
@@ -116,6 +125,10 @@ public record PolicySummary(
                         .map(ConditionDetail::getMessage)
                         .findFirst()
                         .orElse(condition.getMessage()),
-                "True".equals(condition.getStatus()) && (REQUIRED.contains(type) || OF_GATEWAYS.contains(type)));
+                "True".equals(condition.getStatus())
+                        && ConditionCatalog.POLICY
+                                .type(type)
+                                .filter(known -> known.good() == Truth.TRUE)
+                                .isPresent());
     }
 }

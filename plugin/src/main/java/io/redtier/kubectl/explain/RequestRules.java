@@ -1,6 +1,8 @@
 package io.redtier.kubectl.explain;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.redtier.httprules.cache.CachePreview;
+import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.Durations;
@@ -10,8 +12,6 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import io.redtier.runtime.limit.LimitPreview;
-import io.redtier.sidecar.cache.CachePreview;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -102,12 +102,12 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
 
     private static String effect(CachePreview preview) {
         CacheEntry policy = preview.policy();
-        return switch (preview.effect()) {
-            case FORGETS -> "invalidates the cached responses of this path after the app responds";
-            case NOTHING ->
+        return switch (preview.action()) {
+            case INVALIDATE -> "invalidates the cached responses of this path after the app responds";
+            case BYPASS ->
                 "forwards the request to the app; the cache serves only plain "
                         + String.join(" and ", policy.http().methods()) + " requests";
-            case ANSWERS ->
+            case LOOKUP ->
                 policy.suspended()
                         ? "suspended, so the request goes to the app"
                         : "caches the response for " + Durations.format(policy.ttl()) + whom(preview);

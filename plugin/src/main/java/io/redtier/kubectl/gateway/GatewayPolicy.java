@@ -97,7 +97,17 @@ public record GatewayPolicy(
 
     /** Returns the same policy with another address for HTTP checks. */
     public GatewayPolicy withAddress(ServiceAddress other) {
-        return new GatewayPolicy(namespace, name, targets, hosts, pods, other, grpc, requests, failure, othersFailure);
+        return new GatewayPolicy(
+                namespace,
+                name,
+                targets,
+                hosts,
+                pods,
+                other.inDomain(http.clusterDomain()),
+                grpc,
+                requests,
+                failure,
+                othersFailure);
     }
 
     /** Returns the same policy with one failure mode for all routes. */
@@ -165,8 +175,9 @@ public record GatewayPolicy(
 
     private static ServiceAddress address(JsonNode status, String port) {
         return ServiceAddress.parse(
-                "status.gateway",
-                status.path("host").asText() + ":" + status.path(port).asText());
+                        "status.gateway",
+                        status.path("host").asText() + ":" + status.path(port).asText())
+                .inDomain(status.path("clusterDomain").asText(ServiceAddress.DEFAULT_DOMAIN));
     }
 
     private static FailureMode failure(PolicyDocument document, Predicate<LimitEntry> which) {

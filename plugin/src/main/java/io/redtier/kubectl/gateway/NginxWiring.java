@@ -6,7 +6,6 @@ import io.redtier.kubectl.kube.PluginFailure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -109,11 +108,6 @@ public final class NginxWiring {
                 : out.note("Each check opens a connection. To reuse connections, add this to the http block and use"
                                 + " --upstream redtier:")
                         .exampleLine("upstream redtier { server " + policy.http() + "; keepalive 64; }");
-    }
-
-    /** Returns the patch for ingress-nginx where no existing object is known, with warnings about what it replaces. */
-    public static Wiring ingress(GatewayPolicy policy) {
-        return IngressNginxWiring.of(policy, (resource, namespace) -> Optional.empty(), null);
     }
 
     /** Returns the directives for the location that calls the service. */

@@ -9,12 +9,21 @@ import java.util.regex.Pattern;
  * Where a gateway reaches one port of the rate limit service.
  *
  * @param host a DNS name, an IPv4 address, or an IPv6 address in brackets
+ * @param clusterDomain the DNS domain that completes a host name that ends in {@code .svc}
  */
-public record ServiceAddress(String host, int port) {
+public record ServiceAddress(String host, int port, String clusterDomain) {
+
+    /** Operators before version 1.0.0 report no domain. */
+    static final String DEFAULT_DOMAIN = "cluster.local";
 
     private static final Pattern FORM =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9]\\d{0,4})");
     private static final int HIGHEST_PORT = 65_535;
+
+    /** Creates an address in the default cluster domain. */
+    public ServiceAddress(String host, int port) {
+        this(host, port, DEFAULT_DOMAIN);
+    }
 
     /**
      * Parses {@code HOST:PORT}. No other characters can reach a configuration file this way.
@@ -40,9 +49,16 @@ public record ServiceAddress(String host, int port) {
         return host.matches("\\[.*|[0-9.]+");
     }
 
-    /** Returns the address with the default cluster domain, for programs that do not use DNS search domains. */
+    /** Returns the same address in another cluster domain. */
+    ServiceAddress inDomain(String domain) {
+        return new ServiceAddress(host, port, domain);
+    }
+
+    /** Returns the address with the cluster domain, for programs that do not use DNS search domains. */
     ServiceAddress fullyQualified() {
-        return host.endsWith(".svc") ? new ServiceAddress(host + ".cluster.local", port) : this;
+        return host.endsWith(".svc")
+                ? parse("status.gateway.clusterDomain", host + "." + clusterDomain + ":" + port)
+                : this;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.redtier.kubectl.probe;
 
+import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.policy.ProbeTokens;
-import io.redtier.sidecar.check.ProbeReport;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;

@@ -85,6 +85,7 @@ final class ProbeClient implements AutoCloseable {
     private HttpClientOptions options() {
         HttpClientOptions options = new HttpClientOptions()
                 .setSsl(target.usesTls())
+                .setSslHandshakeTimeout(TIMEOUT_SECONDS)
                 .setForceSni(true)
                 .setMaxHeaderSize(64 * 1024);
         try {

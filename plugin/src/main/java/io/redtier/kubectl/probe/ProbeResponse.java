@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.redtier.sidecar.check.ProbeReport;
+import io.redtier.httprules.routes.ProbeReport;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;

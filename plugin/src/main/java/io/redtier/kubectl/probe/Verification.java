@@ -1,7 +1,7 @@
 package io.redtier.kubectl.probe;
 
+import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.policy.ProbeTokens;
-import io.redtier.sidecar.check.ProbeReport;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,8 @@ package io.redtier.kubectl.status;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.Reason.Actor;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -67,7 +68,7 @@ public record ClusterSummary(
                 cluster.at("/metadata/name").asText(),
                 cluster.at("/spec/mode").asText(null),
                 text(status.getPhase()),
-                isReady(status),
+                Ready.TYPE.isTrueIn(status.getConditions()),
                 status.getVersion(),
                 shards(Optional.ofNullable(status.getNodes()).orElse(List.of())),
                 cluster.path("spec").has("source") && status.getSource() != null
@@ -108,8 +109,8 @@ public record ClusterSummary(
 
     private static Waiting unseen() {
         return new Waiting(
-                "the operator",
-                "NotObserved",
+                Actor.OPERATOR.text(),
+                Ready.NOT_OBSERVED.name(),
                 "the operator has not reconciled this RedisCluster yet; check that it"
                         + " is running with: kubectl get lease redtier-operator -A",
                 List.of());
@@ -117,13 +118,6 @@ public record ClusterSummary(
 
     private static String text(Object word) {
         return word == null ? null : word.toString();
-    }
-
-    private static boolean isReady(RedisClusterStatus status) {
-        return Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
-                .filter(condition -> "Ready".equals(condition.getType()))
-                .map(Condition::getStatus)
-                .anyMatch("True"::equals);
     }
 
     /** Those without a place last. */

@@ -1,6 +1,7 @@
 package io.redtier.kubectl.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.crds.conditions.PolicyConditions.InstancesDegraded;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -9,7 +10,7 @@ import java.util.stream.StreamSupport;
 
 /** Adds a warning to a RedisCluster for each policy whose instances cannot use one of its Redis nodes. Pure. */
 public final class DegradedClients {
-    private static final String CONDITION = "InstancesDegraded";
+    private static final String CONDITION = InstancesDegraded.TYPE.name();
 
     private DegradedClients() {}
 

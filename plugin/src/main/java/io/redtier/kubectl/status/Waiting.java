@@ -3,6 +3,9 @@ package io.redtier.kubectl.status;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ConditionDetail;
+import io.redtier.crds.conditions.ConditionCatalog;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.Reason.Actor;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,48 +25,7 @@ import java.util.Set;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Waiting(String on, String reason, String message, List<Approval> approvals) {
 
-    public static final String PERSON = "you";
-
-    private static final String OPERATOR = "the operator";
-    private static final String PODS = "pods";
-    private static final String REDIS = "Redis";
-    private static final String MAINTENANCE = "MaintenancePending";
-
-    /** Conditions that tell of trouble when they are true; all others when they are not. */
-    private static final Set<String> TROUBLE_IF_TRUE = Set.of(
-            "Degraded",
-            "BudgetExceeded",
-            "DoubtfulValues",
-            "SlowScript",
-            "ClientsCountAsOne",
-            "CredentialsExposed",
-            "IssuerKeysUnavailable",
-            "PathsNeverMatch",
-            MAINTENANCE);
-
-    /** What others say better, or the user has chosen. */
-    private static final Set<String> SILENT_TYPES =
-            Set.of("Progressing", "TopologyHealthy", "BindingRestricted", "InServiceMesh");
-
-    private static final Set<String> SILENT_REASONS = Set.of(
-            "Disabled",
-            "RollingOut",
-            MAINTENANCE,
-            "DryRun",
-            "ReadOnly",
-            "Checking",
-            "Copying",
-            "NoLoadYet",
-            "Updating",
-            "WaitingForWindow",
-            "WaitingForHealth",
-            "WaitingForOthers");
-
-    /** The others tell of weaknesses. */
-    private static final Set<String> ESSENTIAL = Set.of("Ready", "Degraded", "ConfigurationApplied", "UsersApplied");
-
-    private static final Set<String> SOURCE_TYPES =
-            Set.of("SourceCompatible", "Following", "Promoted", "CopyIntact", "CopyFits");
+    public static final String PERSON = Actor.USER.text();
 
     public Waiting {
         approvals = List.copyOf(approvals);
@@ -78,7 +40,7 @@ public record Waiting(String on, String reason, String message, List<Approval> a
             if (isTrouble(condition) && told.add(message)) {
                 List<Approval> approvals = Approval.in(message);
                 all.add(new Waiting(
-                        approvals.isEmpty() ? on(condition) : onWithApproval(on(condition)),
+                        on(condition, !approvals.isEmpty()),
                         condition.getReason(),
                         Approval.without(message),
                         approvals));
@@ -90,13 +52,6 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                 .toList();
     }
 
-    private static boolean isTrouble(Condition condition) {
-        String type = condition.getType();
-        return !SILENT_TYPES.contains(type)
-                && !SILENT_REASONS.contains(condition.getReason())
-                && !condition.getStatus().equals(TROUBLE_IF_TRUE.contains(type) ? "False" : "True");
-    }
-
     /** The conditions of a message that is long have only a part of it. */
     private static String message(RedisClusterStatus status, Condition condition) {
         return Optional.ofNullable(status.getDetails()).orElse(List.of()).stream()
@@ -106,51 +61,29 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                 .orElse(Optional.ofNullable(condition.getMessage()).orElse(""));
     }
 
-    /** Pods that return or a failover may end the wait, and then the approval is not needed. */
-    private static String onWithApproval(String usual) {
-        return usual.equals(PODS) || usual.equals(REDIS) ? usual + ", or your approval" : PERSON;
+    /** A condition of a newer operator is assumed to be good if it is True. */
+    private static boolean isTrouble(Condition condition) {
+        return ConditionCatalog.REDIS_CLUSTER
+                .type(condition.getType())
+                .map(type -> !type.isInformational()
+                        && !condition.getStatus().equals(type.good().text())
+                        && type.reason(condition.getReason())
+                                .map(Reason::isListed)
+                                .orElse(true))
+                .orElse(!condition.getStatus().equals("True"));
     }
 
-    private static String onSource(String reason) {
-        return switch (reason) {
-            case "WaitingForPods", "RelayStarting", "NodesDisconnected" -> PODS;
-            case "Comparing", "CheckingForWrites", "CommandFailed", "PromotionNotRecorded", "Promoting" -> OPERATOR;
-            case "CopyIncomplete", "CopyBehind", "CopyNotFollowing", "TransferFailed" -> "the copy";
-            case "SourceFailover", "SourceNotPrimary" -> "the source";
-            default -> PERSON;
-        };
-    }
-
-    private static String on(Condition condition) {
-        if (condition.getType().equals(MAINTENANCE) && condition.getReason().equals("Waiting")) {
-            return "the maintenance window";
+    private static String on(Condition condition, boolean hasApproval) {
+        Actor actor = ConditionCatalog.REDIS_CLUSTER
+                .type(condition.getType())
+                .map(type -> type.reason(condition.getReason())
+                        .flatMap(Reason::waitsFor)
+                        .orElse(type.waitsFor()))
+                .orElse(Actor.NOBODY);
+        if (!hasApproval) {
+            return actor.text();
         }
-        if (SOURCE_TYPES.contains(condition.getType())) {
-            return onSource(condition.getReason());
-        }
-        if (condition.getType().equals("SourceFenced")) {
-            return Set.of("SourceWritten", "FenceLifted").contains(condition.getReason()) ? PERSON : "";
-        }
-        if (!ESSENTIAL.contains(condition.getType())) {
-            return "";
-        }
-        return switch (condition.getReason()) {
-            case "Forming",
-                    "PodsMissing",
-                    "WaitingForNodes",
-                    "RedundancyLost",
-                    "ResizingVolumes",
-                    "ReplacingClaims",
-                    "ReplacingVolumes",
-                    "TooFewReplicas" -> PODS;
-            case "NoPrimary",
-                    "WritesRejected",
-                    "SlotsUnserved",
-                    "WaitingForFailover",
-                    "FailoverInProgress",
-                    "ScriptRunning" -> REDIS;
-            case "StepFailed", "ApplyFailed", "ServiceMissing", "NoEndpoint", "NotObserved" -> OPERATOR;
-            default -> PERSON;
-        };
+        // Pods that return or a failover may end the wait, and then the approval is not needed.
+        return actor == Actor.PODS || actor == Actor.REDIS ? actor.text() + ", or your approval" : PERSON;
     }
 }

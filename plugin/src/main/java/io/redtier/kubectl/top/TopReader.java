@@ -3,6 +3,7 @@ package io.redtier.kubectl.top;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.redtier.crds.ClusterKind;
+import io.redtier.crds.conditions.SharedConditions.BudgetExceeded;
 import io.redtier.kubectl.kube.Kubectl;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +61,7 @@ public final class TopReader {
         }
         addActivity(policy, "Cache", "caches", withKeys);
         addActivity(policy, "Limit", "limits", withKeys);
-        JsonNode exceeded = find(policy.at("/status/conditions"), "type", "BudgetExceeded");
+        JsonNode exceeded = find(policy.at("/status/conditions"), "type", BudgetExceeded.TYPE.name());
         if (!exceeded.isMissingNode() && owners.size() > earlier) {
             notes.add("Over budget: the caches of " + Kubectl.namespace(policy) + "/" + Kubectl.name(policy)
                     + " store no new values.");

@@ -12,7 +12,6 @@ import io.redtier.kubectl.probe.ProbeTarget;
 import io.redtier.kubectl.probe.Verification;
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.sidecar.TestRateLimitService;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,8 +99,8 @@ class GatewayWiringIT {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-cp",
-                        "../sidecar/target/sidecar.jar:target/test-classes",
-                        TestRateLimitService.class.getName())
+                        "../sidecar-image/target/sidecar.jar:../sidecar/target/test-classes",
+                        "io.redtier.sidecar.TestRateLimitService")
                 .redirectErrorStream(true)
                 .redirectOutput(Path.of("target/GatewayWiringIT-service.log").toFile());
         builder.environment()

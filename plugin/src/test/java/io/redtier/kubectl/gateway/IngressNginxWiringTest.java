@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,7 +97,8 @@ class IngressNginxWiringTest {
 
     @Test
     void warnsAboutWhatItCannotRead() {
-        assertThat(Printed.unwrapped(NginxWiring.ingress(edge.read())))
+        assertThat(Printed.unwrapped(
+                        IngressNginxWiring.of(edge.read(), (resource, namespace) -> Optional.empty(), null)))
                 .contains("WARNING: cannot read Ingress shop", "removes a login", "global-auth-url");
     }
 

@@ -17,6 +17,7 @@ import io.redtier.runtime.document.RouteEntry.MatchType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The generated Kubernetes objects, and the decisions behind them. {@link GatewayWiringIT} runs the configuration files. */
@@ -134,11 +135,14 @@ class WiringTest {
 
     @Test
     void ingressNginxIsToldToTrustTheLoadBalancers() {
-        assertThat(examples(NginxWiring.ingress(policy.read())).has("enable-real-ip"))
+        assertThat(examples(IngressNginxWiring.of(policy.read(), (resource, namespace) -> Optional.empty(), null))
+                        .has("enable-real-ip"))
                 .isFalse();
 
-        assertThat(examples(NginxWiring.ingress(
-                                policy.trusting("edge", "10.0.0.0/8").read()))
+        assertThat(examples(IngressNginxWiring.of(
+                                policy.trusting("edge", "10.0.0.0/8").read(),
+                                (resource, namespace) -> Optional.empty(),
+                                null))
                         .properties())
                 .containsAll(parse("{enable-real-ip: 'true', proxy-real-ip-cidr: 10.0.0.0/8}")
                         .properties());
@@ -212,7 +216,8 @@ class WiringTest {
 
         assertThatThrownBy(() -> policy.read(withoutIngress.replace("HTTPRoute,", "HTTPRoute, selector: {},")))
                 .hasMessageContaining("targets no route");
-        assertThatThrownBy(() -> NginxWiring.ingress(policy.read(withoutIngress)))
+        assertThatThrownBy(() -> IngressNginxWiring.of(
+                        policy.read(withoutIngress), (resource, namespace) -> Optional.empty(), null))
                 .hasMessageContaining("targets no Ingress");
         assertThatThrownBy(() -> envoyGateway(policy.read(onlyIngress))).hasMessageContaining("targets only Ingresses");
         assertThatThrownBy(() -> istio(policy.read(yaml.replace("{app: gateway}", "{}"))))

@@ -3,8 +3,8 @@ package io.redtier.kubectl.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.document.Network;
-import io.redtier.sidecar.check.ProbeReport;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.time.Duration;

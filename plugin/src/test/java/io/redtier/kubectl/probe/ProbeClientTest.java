@@ -45,8 +45,12 @@ class ProbeClientTest {
                         + "\n-----END CERTIFICATE-----\n");
         vertx = Vertx.vertx();
         PfxOptions key = new PfxOptions().setPath(store.toString()).setPassword(PASSWORD);
-        int port = vertx.createHttpServer(
-                        new HttpServerOptions().setSsl(true).setSni(true).setKeyCertOptions(key))
+        // A JVM's first handshake loads its cryptography, which can take longer than the default of 10 s.
+        int port = vertx.createHttpServer(new HttpServerOptions()
+                        .setSsl(true)
+                        .setSni(true)
+                        .setSslHandshakeTimeout(60)
+                        .setKeyCertOptions(key))
                 .requestHandler(request -> request.response()
                         .setStatusCode(429)
                         .end(request.connection().indicatedServerName() + " " + request.getHeader("Host") + " "

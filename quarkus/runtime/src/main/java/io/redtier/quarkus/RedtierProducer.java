@@ -7,6 +7,7 @@ import io.redtier.quarkus.config.CacheSettings;
 import io.redtier.quarkus.config.PolicyProperties;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.objects.ObjectCacheSettings;
+import io.redtier.runtime.trace.Tracing;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
@@ -29,13 +30,20 @@ public class RedtierProducer {
     @Singleton
     @DefaultBean
     Redtier redtier(
-            RedtierSettings settings, CacheSettings caches, PolicyChanges changes, Instance<MeterRegistry> meters) {
+            RedtierSettings settings,
+            CacheSettings caches,
+            PolicyChanges changes,
+            Instance<MeterRegistry> meters,
+            Instance<Tracing> tracing) {
         Redtier.Builder builder = settings.builder()
                 .onPolicyChange(changes::changed)
                 .objectCaches(settingsOf(caches))
                 .declaredPolicies(PolicyProperties.of(ConfigProvider.getConfig()));
         if (meters.isResolvable()) {
             builder.meterRegistry(meters.get());
+        }
+        if (tracing.isResolvable()) {
+            builder.tracer(tracing.get());
         }
         return builder.build();
     }

@@ -1,6 +1,6 @@
 package io.redtier.relay.api;
 
-import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.protocol.RespConnection;
 import java.io.IOException;
 import java.time.Duration;
 import javax.net.ssl.SSLSocketFactory;

@@ -1,9 +1,6 @@
 package io.redtier.relay.api;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.redtier.runtime.protocol.Sha256;
 import java.util.List;
 import java.util.Set;
 
@@ -139,12 +136,7 @@ public record RelayConfig(Source source, Target target, List<Shard> shards, List
 
     /** Returns the SHA-256 of a text, in hexadecimal digits. */
     public static String hash(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Sha256.hex(text);
     }
 
     private static void require(boolean condition, String problem) {

@@ -24,17 +24,26 @@ final class CopyGuard {
      * @param copy null if the relay knows of no complete copy
      */
     static Optional<Problem> checkResync(int port, Memo copy, SyncRequest request, SourceState source) {
-        // An approval covers one copy and one server process, so an old annotation approves nothing else.
+        return needsApproval(port, copy, source, ResyncRisk.of(copy, request, source));
+    }
+
+    /** Like {@link #checkResync}, for a stored memo that no node has confirmed since the relay started. */
+    static Optional<Problem> checkResyncOfStored(int port, Memo copy, SyncRequest request, SourceState source) {
+        return needsApproval(port, copy, source, ResyncRisk.ofStored(copy, request, source));
+    }
+
+    private static Optional<Problem> needsApproval(int port, Memo copy, SourceState source, Optional<String> found) {
+        // An approval covers one state of the copy and one server process, so an old annotation approves nothing else.
+        String state = copy == null ? "" : copy.history() + (copy.offset() == 0 ? "" : "@" + copy.offset());
         String approval = "resync-"
-                + RelayConfig.hash(port + " " + (copy == null ? "" : copy.history()) + " " + source.runId())
-                        .substring(0, 8);
-        return ResyncRisk.of(copy, request, source)
-                .map(risk -> new Problem(
-                        Reason.ResyncNeedsApproval,
-                        "the source may have lost data: " + risk + " ("
-                                + amount(source.keys(), source.dataBytes())
-                                + (copy == null ? "" : "; copy: " + amount(copy.keys(), copy.bytes())) + ")",
-                        approval));
+                + RelayConfig.hash(port + " " + state + " " + source.runId()).substring(0, 8);
+        return found.map(risk -> new Problem(
+                Reason.ResyncNeedsApproval,
+                "the source may have lost data: " + risk + " ("
+                        + amount(source.keys(), source.dataBytes())
+                        + (copy == null || copy.keys() == 0 ? "" : "; copy: " + amount(copy.keys(), copy.bytes()))
+                        + ")",
+                approval));
     }
 
     private static String amount(long keys, long bytes) {

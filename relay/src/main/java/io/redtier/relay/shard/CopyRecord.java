@@ -57,7 +57,10 @@ final class CopyRecord {
 
     /** Throws if the source must not be asked for a snapshot. Each snapshot costs the source a fork. */
     synchronized void admitResync(Settings settings, SyncRequest request, SourceState source) throws ProblemException {
-        Optional<Problem> danger = CopyGuard.checkResync(settings.shard().port(), memo, request, source)
+        int port = settings.shard().port();
+        Optional<Problem> danger = (memo != null && held == null
+                        ? CopyGuard.checkResyncOfStored(port, memo, request, source)
+                        : CopyGuard.checkResync(port, memo, request, source))
                 .filter(problem -> !settings.config().approved().contains(problem.approval()));
         if (danger.isPresent()) {
             if (memo != null) {

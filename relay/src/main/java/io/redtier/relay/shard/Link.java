@@ -2,10 +2,11 @@ package io.redtier.relay.shard;
 
 import io.redtier.relay.api.RelayStatus.LinkStatus;
 import io.redtier.relay.api.RelayStatus.State;
-import io.redtier.relay.resp.ErrorReplyException;
-import io.redtier.relay.resp.RespConnection;
 import io.redtier.relay.source.ProblemException;
 import io.redtier.relay.source.SourceState;
+import io.redtier.runtime.protocol.ErrorReplyException;
+import io.redtier.runtime.protocol.RespConnection;
+import io.redtier.runtime.protocol.SnapshotEnd;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param offset   the replication offset of the source
  * @param aofBytes the size of the source's append-only files
  * @param seenAt   when the source was in this state, in milliseconds since the epoch on the relay's clock
+ * @param functions whether the copy has functions
  */
 record Memo(
         String process,
@@ -29,10 +30,12 @@ record Memo(
         long bytes,
         long offset,
         long aofBytes,
-        long seenAt) {
-    private static final Pattern FORMAT = Pattern.compile(
-            "process=(\\w+),history=(\\w+),keys=(\\d{1,18}),withheld=(true|false)"
-                    + "(?:,suspect=(\\w*),bytes=(\\d{1,18}),offset=(\\d{1,18}),aof=(\\d{1,18}),seen=(\\d{1,18}))?(,.*)?");
+        long seenAt,
+        boolean functions) {
+    private static final Pattern FORMAT =
+            Pattern.compile("process=(\\w+),history=(\\w+),keys=(\\d{1,18}),withheld=(true|false)"
+                    + "(?:,suspect=(\\w*),bytes=(\\d{1,18}),offset=(\\d{1,18}),aof=(\\d{1,18}),seen=(\\d{1,18}))?"
+                    + "(,functions=true)?(,.*)?");
 
     /** Returns the memo of a copy that holds a state of the source. */
     static Memo of(SourceState held, String replicationId) {
@@ -45,7 +48,8 @@ record Memo(
                 held.dataBytes(),
                 held.offset(),
                 held.lifetime().aofBytes(),
-                held.lifetime().seenAt());
+                held.lifetime().seenAt(),
+                held.functions());
     }
 
     static Optional<Memo> parse(String text) {
@@ -61,7 +65,8 @@ record Memo(
                         number(found.group(6)),
                         number(found.group(7)),
                         number(found.group(8)),
-                        number(found.group(9))));
+                        number(found.group(9)),
+                        found.group(10) != null));
     }
 
     private static long number(String digits) {
@@ -70,11 +75,13 @@ record Memo(
 
     String format() {
         return "process=" + process + ",history=" + history + ",keys=" + keys + ",withheld=" + withheld + ",suspect="
-                + suspect + ",bytes=" + bytes + ",offset=" + offset + ",aof=" + aofBytes + ",seen=" + seenAt;
+                + suspect + ",bytes=" + bytes + ",offset=" + offset + ",aof=" + aofBytes + ",seen=" + seenAt
+                + (functions ? ",functions=true" : "");
     }
 
     Memo withheldFrom(SourceState source) {
-        return new Memo(process, history, keys, true, digest(source.runId()), bytes, offset, aofBytes, seenAt);
+        return new Memo(
+                process, history, keys, true, digest(source.runId()), bytes, offset, aofBytes, seenAt, functions);
     }
 
     boolean wasWithheldFrom(SourceState source) {
@@ -94,6 +101,7 @@ record Memo(
         return !process.equals(stored.process)
                 || !history.equals(stored.history)
                 || withheld != stored.withheld
+                || functions != stored.functions
                 || !suspect.equals(stored.suspect)
                 || (seenAt == 0) != (stored.seenAt == 0)
                 || Math.abs(keys - stored.keys) > stored.keys / 4

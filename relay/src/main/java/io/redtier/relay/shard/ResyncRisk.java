@@ -43,9 +43,19 @@ final class ResyncRisk {
                 () -> Optional.of(SMALLER).filter(any -> hasShrunk(copy, source) || copy.wasWithheldFrom(source)));
     }
 
-    /** Writes that arrived after the memo show in the node's offset. */
+    /** A copy can be filled while no operator stores its memo, and a node that has restarted may have no offset. */
+    static Optional<String> ofStored(Memo copy, SyncRequest request, SourceState source) {
+        return of(copy, request, source)
+                .or(() -> ofHistory(copy, request, source).filter(any -> !copy.hasHistory(request.replicationId())));
+    }
+
+    /** Writes that arrived after the memo show in the node's offset, unless the node has another history by now. */
     private static boolean isEmpty(Memo copy, SyncRequest request) {
-        return copy.keys() == 0 && copyOffset(copy, request) - copy.offset() <= IDLE_BYTES;
+        boolean otherHistory = request.offset() > 1 && !copy.hasHistory(request.replicationId());
+        return copy.keys() == 0
+                && !copy.functions()
+                && !otherHistory
+                && copyOffset(copy, request) - copy.offset() <= IDLE_BYTES;
     }
 
     private static Optional<String> ofHistory(Memo copy, SyncRequest request, SourceState source) {

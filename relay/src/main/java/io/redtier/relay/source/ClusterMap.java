@@ -1,8 +1,10 @@
 package io.redtier.relay.source;
 
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.Resp;
-import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.protocol.ClusterNode;
+import io.redtier.runtime.protocol.NodeAddress;
+import io.redtier.runtime.protocol.RespConnection;
+import io.redtier.runtime.protocol.SlotRange;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,16 +24,16 @@ final class ClusterMap {
     private Answer last;
 
     /** @param members all nodes that serve or replicate slots */
-    record Answer(Address owner, Set<Address> members, List<String> topology, long nanoTime) {}
+    record Answer(NodeAddress owner, Set<NodeAddress> members, List<String> topology, long nanoTime) {}
 
     ClusterMap(int slot) {
         this.slot = slot;
     }
 
-    Answer ask(Address node, RespConnection connection) throws ProblemException {
+    Answer ask(NodeAddress node, RespConnection connection) throws ProblemException {
         List<String> topology;
         try {
-            topology = Slots.topology(connection.call("CLUSTER", "NODES").text(), slot);
+            topology = topology(connection.call("CLUSTER", "NODES").text());
         } catch (IOException e) {
             throw ProblemException.of(node, "CLUSTER NODES", e);
         }
@@ -41,18 +43,26 @@ final class ClusterMap {
         return last;
     }
 
-    private Answer readSlots(Address node, RespConnection connection, List<String> topology) throws ProblemException {
-        Set<Address> members = new LinkedHashSet<>();
-        Address owner = null;
+    /** Reduces a reply to CLUSTER NODES to what matters for the slot. Redis nodes that agree give equal results. */
+    private List<String> topology(String nodes) {
+        return ClusterNode.parseAll(nodes).stream()
+                .map(node -> node.id() + " " + node.endpoint() + " " + node.has("fail") + " "
+                        + SlotRange.parseAll(node.slots()).get(slot))
+                .sorted()
+                .toList();
+    }
+
+    private Answer readSlots(NodeAddress node, RespConnection connection, List<String> topology)
+            throws ProblemException {
+        Set<NodeAddress> members = new LinkedHashSet<>();
+        NodeAddress owner = null;
         try {
             connection.send("CLUSTER", "SLOTS");
-            for (int left = connection.readArrayLength(Slots.COUNT); left > 0; left--) {
-                List<Resp> columns =
-                        connection.read(RespConnection.MAX_VALUE_BYTES).items();
-                columns.stream().skip(2).forEach(member -> members.add(address(member, node)));
-                if (Integer.parseInt(columns.get(0).text()) <= slot
-                        && slot <= Integer.parseInt(columns.get(1).text())) {
-                    owner = address(columns.get(2), node);
+            for (int left = connection.readArrayLength(SlotRange.SLOTS); left > 0; left--) {
+                SlotRange range = SlotRange.of(connection.read(RespConnection.MAX_VALUE_BYTES), node.host());
+                members.addAll(range.nodes());
+                if (range.first() <= slot && slot <= range.last()) {
+                    owner = range.nodes().get(0);
                 }
             }
         } catch (IOException e) {
@@ -64,13 +74,5 @@ final class ClusterMap {
                     "no node of the source serves slot " + slot + "; check the source with redis-cli --cluster check");
         }
         return new Answer(owner, members, topology, System.nanoTime());
-    }
-
-    /** A node that announces no host is reached at the host of the node that was asked. */
-    private static Address address(Resp member, Address asked) {
-        String host = member.items().get(0).text();
-        return new Address(
-                host.isEmpty() || host.equals("?") ? asked.host() : host,
-                Integer.parseInt(member.items().get(1).text()));
     }
 }

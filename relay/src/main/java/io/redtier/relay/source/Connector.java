@@ -4,9 +4,10 @@ import io.redtier.relay.api.RelayConfig.Login;
 import io.redtier.relay.api.RelayConfig.Source;
 import io.redtier.relay.api.RelayConfig.Tls;
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.ErrorReplyException;
-import io.redtier.relay.resp.RespConnection;
 import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.protocol.ErrorReplyException;
+import io.redtier.runtime.protocol.NodeAddress;
+import io.redtier.runtime.protocol.RespConnection;
 import io.redtier.runtime.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,13 +21,13 @@ public final class Connector {
 
     private final Source source;
     private final AddressRule addresses;
-    private final List<Address> endpoints;
+    private final List<NodeAddress> endpoints;
     private final SSLSocketFactory tls;
 
     public Connector(Source source, AddressRule addresses) {
         this.addresses = addresses;
         this.source = source;
-        this.endpoints = source.endpoints().stream().map(Address::parse).toList();
+        this.endpoints = source.endpoints().stream().map(NodeAddress::parse).toList();
         this.tls = source.tls() == null
                 ? null
                 : sockets(source.tls(), endpoints.get(0).host());
@@ -44,20 +45,20 @@ public final class Connector {
         return source;
     }
 
-    List<Address> endpoints() {
+    List<NodeAddress> endpoints() {
         return endpoints;
     }
 
     /** Connects to a Redis node. */
-    public RespConnection node(Address address) throws ProblemException {
+    public RespConnection node(NodeAddress address) throws ProblemException {
         return open(address, source.login(), "auth.secretRef");
     }
 
-    RespConnection sentinel(Address address) throws ProblemException {
+    RespConnection sentinel(NodeAddress address) throws ProblemException {
         return open(address, source.sentinelLogin(), "sentinel.secretRef");
     }
 
-    private RespConnection open(Address address, Login login, String field) throws ProblemException {
+    private RespConnection open(NodeAddress address, Login login, String field) throws ProblemException {
         RespConnection connection;
         try {
             addresses.require(InetAddress.getAllByName(address.host()));

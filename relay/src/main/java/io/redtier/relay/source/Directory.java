@@ -1,7 +1,10 @@
 package io.redtier.relay.source;
 
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.protocol.NodeAddress;
+import io.redtier.runtime.protocol.RespConnection;
+import io.redtier.runtime.protocol.SentinelEntry;
+import io.redtier.runtime.protocol.SlotRange;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,12 +17,13 @@ import java.util.Set;
 final class Directory {
     private final Connector connector;
     private final ClusterMap cluster;
-    private List<Address> servers;
+    private List<NodeAddress> servers;
     private int next;
 
     Directory(Connector connector, String slots) {
         this.connector = connector;
-        this.cluster = slots == null ? null : new ClusterMap(Slots.first(slots));
+        this.cluster =
+                slots == null ? null : new ClusterMap(SlotRange.parseAll(slots).nextSetBit(0));
         this.servers = connector.endpoints();
     }
 
@@ -29,9 +33,9 @@ final class Directory {
     }
 
     /** Returns the primary that the next server names. */
-    Address askNext() throws ProblemException {
+    NodeAddress askNext() throws ProblemException {
         next %= servers.size();
-        Address server = servers.get(next++);
+        NodeAddress server = servers.get(next++);
         return switch (connector.source().mode()) {
             case "Sentinel" -> askSentinel(server);
             case "Cluster" -> askClusterNode(server);
@@ -39,27 +43,25 @@ final class Directory {
         };
     }
 
-    private Address askSentinel(Address sentinel) throws ProblemException {
+    private NodeAddress askSentinel(NodeAddress sentinel) throws ProblemException {
         String name = connector.source().primaryName();
         try (RespConnection connection = connector.sentinel(sentinel)) {
             List<String> reply =
                     connection.call("SENTINEL", "get-master-addr-by-name", name).texts();
-            if (reply.size() != 2) {
-                throw new ProblemException(
-                        Reason.SourceNotPrimary,
-                        "correct spec.sentinel.primaryName of the ExternalRedis: the sentinel " + sentinel
-                                + " does not monitor " + name);
-            }
-            return new Address(reply.get(0), Integer.parseInt(reply.get(1)));
+            return SentinelEntry.primary(reply)
+                    .orElseThrow(() -> new ProblemException(
+                            Reason.SourceNotPrimary,
+                            "correct spec.sentinel.primaryName of the ExternalRedis: the sentinel " + sentinel
+                                    + " does not monitor " + name));
         } catch (IOException e) {
             throw ProblemException.of(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME", e);
         }
     }
 
-    private Address askClusterNode(Address node) throws ProblemException {
+    private NodeAddress askClusterNode(NodeAddress node) throws ProblemException {
         try (RespConnection connection = connector.node(node)) {
             ClusterMap.Answer answer = cluster.ask(node, connection);
-            Set<Address> known = new LinkedHashSet<>(connector.endpoints());
+            Set<NodeAddress> known = new LinkedHashSet<>(connector.endpoints());
             known.addAll(answer.members());
             servers = List.copyOf(known);
             return answer.owner();

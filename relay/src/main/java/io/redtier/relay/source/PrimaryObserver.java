@@ -1,7 +1,10 @@
 package io.redtier.relay.source;
 
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.RespConnection;
+import io.redtier.runtime.protocol.ClusterNode;
+import io.redtier.runtime.protocol.NodeAddress;
+import io.redtier.runtime.protocol.RespConnection;
+import io.redtier.runtime.protocol.SlotRange;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,7 +20,7 @@ public final class PrimaryObserver implements AutoCloseable {
     private final Connector connector;
     private final String slots;
     private final Directory directory;
-    private Address primary;
+    private NodeAddress primary;
     private RespConnection connection;
     private long observations;
     private String rivalRunId = "";
@@ -54,10 +57,10 @@ public final class PrimaryObserver implements AutoCloseable {
 
     private SourceState find() throws ProblemException {
         ProblemException failure = null;
-        Set<Address> tried = new HashSet<>();
+        Set<NodeAddress> tried = new HashSet<>();
         for (int remaining = directory.size(); remaining > 0; remaining--) {
             try {
-                Address candidate = directory.askNext();
+                NodeAddress candidate = directory.askNext();
                 if (tried.add(candidate)) {
                     return moveTo(candidate, null);
                 }
@@ -74,7 +77,7 @@ public final class PrimaryObserver implements AutoCloseable {
     private SourceState successorOr(SourceState current) {
         int votesBefore = votes;
         try {
-            Address named = directory.askNext();
+            NodeAddress named = directory.askNext();
             // The only address of a Standalone source can be that of a Service, which now leads to another server.
             return named.equals(primary) && !connector.source().mode().equals("Standalone")
                     ? current
@@ -105,7 +108,7 @@ public final class PrimaryObserver implements AutoCloseable {
     }
 
     /** If the predecessor is not null, the candidate must have replaced it. */
-    private SourceState moveTo(Address candidate, SourceState predecessor) throws ProblemException {
+    private SourceState moveTo(NodeAddress candidate, SourceState predecessor) throws ProblemException {
         RespConnection opened = connector.node(candidate);
         try {
             SourceState state = verify(candidate, opened);
@@ -125,16 +128,29 @@ public final class PrimaryObserver implements AutoCloseable {
         }
     }
 
-    private SourceState verify(Address server, RespConnection to) throws ProblemException {
+    private SourceState verify(NodeAddress server, RespConnection to) throws ProblemException {
         SourceState state = SourceState.read(server, to);
         if (connector.source().mode().equals("Cluster")) {
             try {
-                Slots.verify(server, to.call("CLUSTER", "NODES").text(), slots);
+                requireSlots(server, to.call("CLUSTER", "NODES").text());
             } catch (IOException e) {
                 throw ProblemException.of(server, "CLUSTER NODES", e);
             }
         }
         return state;
+    }
+
+    /** Requires that a server is the primary of exactly the shard's slots, and migrates none. */
+    private void requireSlots(NodeAddress server, String nodes) throws ProblemException {
+        ClusterNode self = ClusterNode.self(ClusterNode.parseAll(nodes))
+                .filter(ClusterNode::isPrimary)
+                .orElseThrow(() -> SourceState.notPrimary(server));
+        if (!self.openSlots().isEmpty() || !SlotRange.parseAll(self.slots()).equals(SlotRange.parseAll(slots))) {
+            throw new ProblemException(
+                    Reason.SlotsChanged,
+                    "slots have moved on the source; move them back, or recreate this RedisCluster to copy the new"
+                            + " layout (expected on one shard: " + slots + ")");
+        }
     }
 
     /** Closes the connection. The next observation opens a new one. */

@@ -2,8 +2,9 @@ package io.redtier.relay.source;
 
 import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.relay.resp.ErrorReplyException;
 import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.protocol.ErrorReplyException;
+import io.redtier.runtime.protocol.NodeAddress;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
@@ -25,7 +26,7 @@ public final class ProblemException extends Exception {
     }
 
     /** Explains why a connection or a command failed. The remedy precedes the details, because long messages are truncated. */
-    public static ProblemException of(Address server, String command, IOException failure) {
+    public static ProblemException of(NodeAddress server, String command, IOException failure) {
         String text = String.valueOf(failure.getMessage());
         if (failure instanceof ErrorReplyException) {
             if (text.startsWith("NOAUTH")) {

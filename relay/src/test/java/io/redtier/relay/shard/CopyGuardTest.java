@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.relay.api.RelayConfig.Target;
 import io.redtier.relay.api.RelayStatus.Problem;
-import io.redtier.relay.source.Address;
 import io.redtier.relay.source.Lifetime;
 import io.redtier.relay.source.SourceState;
+import io.redtier.runtime.protocol.NodeAddress;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class CopyGuardTest {
     private static SourceState source(
             String process, String id, String previousId, long lost, long keys, long mebibytes, Lifetime lifetime) {
         return new SourceState(
-                new Address("source", 6379),
+                new NodeAddress("source", 6379),
                 0,
                 process,
                 id,

@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.RawJson;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.CacheStore.LeaseReply;
@@ -161,20 +162,26 @@ final class AsyncMisses<T> {
             return left;
         }
 
-        /** Each gets an object of its own, which it may change. */
+        /** Each gets an object of its own, which it may change. Raw JSON is immutable, so they share one copy. */
         private List<Member> found(List<Member> asked, LeaseReply reply) {
             List<Member> left = new ArrayList<>();
+            Decoded<T> found = null;
             for (Member member : asked) {
-                Decoded<T> found = left.isEmpty()
-                        ? member.load.snapshot().decode(member.load.store(), reply.parts())
-                        // Unreadable, and deleted by now: to be asked for again, for the lease.
-                        : null;
+                if (found == null || !(found.value() instanceof RawJson)) {
+                    found = left.isEmpty()
+                            ? member.load.snapshot().decode(member.load.store(), reply.parts())
+                            // Unreadable, and deleted by now: to be asked for again, for the lease.
+                            : null;
+                }
                 if (found == null) {
                     left.add(member);
-                } else {
-                    member.load.snapshot().meters().count(Event.STAMPEDE_AVERTED);
-                    member.end(found, false);
+                    continue;
                 }
+                // A claim also finds absences that were cached long before.
+                if (member.waited || found.value() != null) {
+                    member.load.snapshot().meters().count(Event.STAMPEDE_AVERTED);
+                }
+                member.end(found, false);
             }
             return left;
         }

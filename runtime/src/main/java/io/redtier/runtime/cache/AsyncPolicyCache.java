@@ -3,6 +3,7 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.CacheExpiry;
+import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
@@ -11,6 +12,7 @@ import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +65,7 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     @Override
     public CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader) {
         return operations.run(() -> {
-            CacheKeys.check(name, key);
+            KeyLength.check("cache", name, key);
             CacheSnapshot<T> snapshot = snapshots.readable();
             if (snapshot == null) {
                 return bypass(key, loader);
@@ -134,9 +136,14 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     }
 
     @Override
+    public CompletionStage<CacheSteps.Claim<T>> claim(String key) {
+        return new AsyncClaims<>(name, snapshots, meters, operations, misses).claim(key);
+    }
+
+    @Override
     public CompletionStage<Boolean> put(String key, T value) {
         return operations.run(() -> {
-            CacheKeys.check(name, key);
+            KeyLength.check("cache", name, key);
             CacheSnapshot<T> snapshot = snapshots.current();
             if (snapshot == null) {
                 return CompletableFuture.completedFuture(false);
@@ -161,7 +168,7 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     @Override
     public CompletionStage<Boolean> invalidate(String key) {
         return operations.run(() -> {
-            CacheKeys.check(name, key);
+            KeyLength.check("cache", name, key);
             CacheSnapshot<T> snapshot = snapshots.current();
             if (snapshot == null) {
                 return CompletableFuture.completedFuture(false);

@@ -3,8 +3,10 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.redis.KeyLength;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -38,7 +40,7 @@ final class BatchRead<T> {
         }
         for (int i = 0; i < reads.length; i++) {
             String key = keys.get(i);
-            CacheKeys.check(snapshot.name(), key);
+            KeyLength.check("cache", snapshot.name(), key);
             NearCache.Entry<T> near = snapshot.nearEntry(key);
             if (near == null) {
                 missing.add(new Missing(i, snapshot.store(key), snapshot.mark(key)));
@@ -72,6 +74,10 @@ final class BatchRead<T> {
             return new Read<>(null, false);
         }
         Decoded<T> found = snapshot.decode(one.store, List.of(bytes));
+        if (found != null && found.value() instanceof RawJson json && json.bytes() >= longest) {
+            // It was compressed. A batch of such values would not fit into the sidecar's heap.
+            return new Read<>(null, false);
+        }
         if (found != null) {
             fetched.add(new FetchedEntry<>(keys.get(one.index), one.store, one.mark, found));
         }

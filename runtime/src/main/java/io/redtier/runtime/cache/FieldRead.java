@@ -8,6 +8,7 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.EntryReads;
+import io.redtier.runtime.redis.ScriptValues;
 import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +28,7 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
 
     /** Reads the field; null if the whole value must be read instead. */
     <F> Lookup<F> read(String key, String field, Class<F> type, CacheLoader<? extends T> loader) {
-        byte[] name = HashFields.utf8(field);
+        byte[] name = ScriptValues.bytes(field);
         CacheStore store = snapshot.store(key);
         List<byte[]> parts;
         Decoded<byte[]> head;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.redis.ScriptValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import java.util.List;
  */
 final class HashFields {
     /** The field of the metadata; every Hash has it. Known to cache_lease.lua, too. */
-    static final byte[] METADATA = utf8("@redtier");
+    static final byte[] METADATA = ScriptValues.bytes("@redtier");
 
     private static final int MOST = 1_000;
     private static final byte[] ABSENT = {'-'};
@@ -40,7 +41,7 @@ final class HashFields {
                         "the value has no fields, which storage.format Hash requires; use storage.format Json");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                byte[] field = utf8(parser.currentName());
+                byte[] field = ScriptValues.bytes(parser.currentName());
                 if (Arrays.equals(field, METADATA)) {
                     throw new IOException("the value has a field @redtier, which storage.format Hash"
                             + " reserves; rename the field, or use storage.format Json");
@@ -101,9 +102,5 @@ final class HashFields {
             }
         }
         return null;
-    }
-
-    static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

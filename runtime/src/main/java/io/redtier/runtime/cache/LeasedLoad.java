@@ -7,6 +7,7 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.redis.ScriptBatch;
+import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ThreadLocalRandom;
@@ -205,12 +206,6 @@ record LeasedLoad<T>(
         if (left <= 0) {
             return false;
         }
-        try {
-            Thread.sleep(Math.min(left, pauseMillis()));
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Sleep.forMillis(Math.min(left, pauseMillis()));
     }
 }

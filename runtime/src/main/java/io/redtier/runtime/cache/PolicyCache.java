@@ -21,6 +21,7 @@ import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.redis.KeyLength;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -85,7 +86,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public Lookup<T> get(String key, CacheLoader<? extends T> loader) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
             return bypass(key, loader);
@@ -121,7 +122,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public <F> Lookup<F> getField(String key, String field, Class<F> type, CacheLoader<? extends T> loader) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot != null && snapshot.isHash()) {
             Lookup<F> found = new FieldRead<>(snapshot, codec, refresher).read(key, field, type, loader);
@@ -139,7 +140,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public Map<String, Lookup<T>> getAll(Collection<String> keys, BulkCacheLoader<? extends T> loader) {
-        keys.forEach(key -> CacheKeys.check(name, key));
+        keys.forEach(key -> KeyLength.check("cache", name, key));
         List<List<String>> batches = BatchSizer.split(keys);
         if (batches.size() == 1) {
             return getBatch(batches.get(0), loader);
@@ -163,21 +164,21 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public boolean putAll(Map<String, ? extends T> values) {
-        values.keySet().forEach(key -> CacheKeys.check(name, key));
+        values.keySet().forEach(key -> KeyLength.check("cache", name, key));
         CacheSnapshot<T> snapshot = snapshots.current();
         return snapshot != null && new BulkChange<>(snapshot).putAll(values);
     }
 
     @Override
     public boolean invalidateAll(Collection<String> keys) {
-        keys.forEach(key -> CacheKeys.check(name, key));
+        keys.forEach(key -> KeyLength.check("cache", name, key));
         CacheSnapshot<T> snapshot = snapshots.current();
         return snapshot != null && new BulkChange<>(snapshot).invalidateAll(keys);
     }
 
     @Override
     public boolean put(String key, T value) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.current();
         if (snapshot == null) {
             return false;
@@ -200,7 +201,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public boolean put(String key, T value, CacheWriter<? super T> writer) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.current();
         if (snapshot == null) {
             LoaderCalls.write(name, key, value, writer);
@@ -211,7 +212,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public boolean invalidate(String key) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.current();
         if (snapshot == null) {
             return false;
@@ -252,7 +253,7 @@ public final class PolicyCache<T> implements Cache<T> {
 
     @Override
     public CacheExplanation explain(String key) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         return CacheExplainer.of(snapshots.require(), key);
     }
 

@@ -13,6 +13,7 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.TagNames;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.tag.EntryTags;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public long size(String key) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         return snapshot == null
                 ? 0
@@ -105,7 +106,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public Lookup<T> lookup(String key) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         requested(key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         Cached<T> cached =
@@ -121,7 +122,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private record Cached<T>(Lookup<T> lookup, boolean refreshDue) {}
 
     private static <T> Cached<T> read(CacheSnapshot<T> snapshot, String key, ReadFrom from) {
-        CacheKeys.check(snapshot.name(), key);
+        KeyLength.check("cache", snapshot.name(), key);
         NearCache.Entry<T> near = snapshot.nearEntry(key);
         if (near != null) {
             return new Cached<>(near.hit(), false);
@@ -192,7 +193,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public Claim<T> claim(String key) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
             return new Claim<>(null, null);
@@ -206,7 +207,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public CacheLease<T> claimAnew(String key, boolean background) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
             return null;
@@ -225,7 +226,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     private static <T> boolean put(
             CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
-        CacheKeys.check(snapshot.name(), key);
+        KeyLength.check("cache", snapshot.name(), key);
         EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
         return encoded != null
                 && changed(
@@ -234,7 +235,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public boolean invalidate(String key) {
-        CacheKeys.check(name, key);
+        KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.current();
         return snapshot != null && changed(snapshot, "invalidate a value", snapshot.store(key)::invalidate, key);
     }
@@ -248,7 +249,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     }
 
     /** A granted lease, and when its load started. */
-    private record HeldLease<T>(LeasedLoad<T> load, boolean background, long startedAt) implements CacheLease<T> {
+    record HeldLease<T>(LeasedLoad<T> load, boolean background, long startedAt) implements CacheLease<T> {
         @Override
         public boolean store(T value, Duration atMost) {
             return load.store(value, loaded(), atMost);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import io.redtier.runtime.document.CacheEntry.Storage;
+import io.redtier.runtime.json.RawValues;
 import io.redtier.runtime.json.WholeJson;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class ValueCodec<T> implements EntryCodec<T> {
     private volatile byte[] labeledField;
 
     ValueCodec(ObjectMapper json, JavaType type) {
-        this.json = json;
+        this.json = RawValues.mapperFor(type, json);
         this.type = type;
         this.values = new WholeJson<>(json, type);
         this.label = new StructureLabel(json, type);

@@ -14,7 +14,6 @@ import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RedisData;
-import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.async.AsyncOperations;
@@ -42,6 +41,7 @@ import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.PrefixedData;
 import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.trace.Tracing;
 import io.redtier.runtime.writebehind.PendingWrites;
 import io.redtier.runtime.writebehind.PolicyWriteBehind;
 import io.redtier.runtime.writebehind.PreviousWriteLocations;
@@ -58,7 +58,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Connects the parts of one {@link Redtier}, and creates its caches, locks and queues. Thread-safe; to be closed. */
+/** Connects the parts of one {@code Redtier}, and creates its caches, locks and queues. Thread-safe; to be closed. */
 public final class HandleFactory implements AutoCloseable {
     private static final long FILE_INTERVAL_SECONDS = 2;
     private static final Duration FIRST_KEYS_TIMEOUT = Duration.ofSeconds(3);
@@ -203,13 +203,13 @@ public final class HandleFactory implements AutoCloseable {
     }
 
     /** Creates the caches of the integrations with frameworks. */
-    public ObjectCaches objectCaches(ObjectCacheSettings settings) {
+    public ObjectCaches objectCaches(ObjectCacheSettings settings, Tracing tracing) {
         ObjectCaches.Parts parts = new ObjectCaches.Parts(
                 name -> new LabeledCache(name, policies, meters, cacheWorkers, backgroundTasks.operations, time),
                 (name, type) -> new WriteBehindCache<>(values(name, type), changes(name, type)),
                 policies::signingKey,
                 backgroundTasks.operations.callbacks());
-        return new ObjectCaches(parts, cacheJson, settings, time);
+        return new ObjectCaches(parts, cacheJson, settings, time, tracing);
     }
 
     private <T> PendingWrites<T> changes(String name, JavaType type) {
@@ -233,7 +233,7 @@ public final class HandleFactory implements AutoCloseable {
         return scheduledRuns;
     }
 
-    public <T> Queue<T> queue(String name, JavaType type) {
+    public <T> Queue<T> queue(String name, JavaType type, Tracing tracing) {
         return new StreamQueue<>(
                 name,
                 payloads,
@@ -241,6 +241,7 @@ public final class HandleFactory implements AutoCloseable {
                 policies,
                 backgroundTasks.notifier,
                 new QueueMeters(meters, name),
+                tracing,
                 workers().members());
     }
 
@@ -255,7 +256,7 @@ public final class HandleFactory implements AutoCloseable {
         policies.close();
     }
 
-    /** Runs the background tasks of one {@link Redtier} until it is closed. Thread-safe. */
+    /** Runs the background tasks of one {@code Redtier} until it is closed. Thread-safe. */
     private static final class BackgroundTasks implements AutoCloseable {
         /** One for each Redis that hangs, and one more. */
         private static final int RENEWAL_THREADS = 4;

@@ -34,29 +34,28 @@ final class CacheDecoder {
         Duration ttl = node.duration("ttl", null, MILLISECOND);
         Storage storage = storage(node.object("storage"));
         NearCache nearCache = node.has("nearCache") ? nearCache(node.object("nearCache")) : null;
-        return new CacheEntry(
-                cluster,
-                node.optionalText("policy", ""),
-                keyPrefix,
-                strategy,
-                ttl,
-                (int) node.integer("ttlJitterPercent", 0L, 0, 100),
-                node.has("negativeTtl") ? node.duration("negativeTtl", null, MILLISECOND) : null,
-                refreshAhead(node, strategy, ttl),
-                stampedeProtection(node.object("stampedeProtection")),
-                storage,
-                nearCache,
-                readFrom(node, nearCache),
-                onRedisFailure(node.object("onRedisFailure"), nearCache),
-                invalidation(node, strategy),
-                node.has("warmUp") ? warmUp(node.object("warmUp")) : null,
-                writeBehind(node, strategy),
-                node.has("http") ? http(node, strategy, storage) : null,
-                node.bool("suspended", false),
-                node.has("tags") ? tags(node) : null,
-                node.has("overBudget")
-                        ? new OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
-                        : null);
+        return CacheEntry.builder(cluster, keyPrefix, ttl)
+                .policy(node.optionalText("policy", ""))
+                .strategy(strategy)
+                .ttlJitterPercent((int) node.integer("ttlJitterPercent", 0L, 0, 100))
+                .negativeTtl(node.has("negativeTtl") ? node.duration("negativeTtl", null, MILLISECOND) : null)
+                .refreshAhead(refreshAhead(node, strategy, ttl))
+                .stampedeProtection(stampedeProtection(node.object("stampedeProtection")))
+                .storage(storage)
+                .nearCache(nearCache)
+                .readFrom(readFrom(node, nearCache))
+                .onRedisFailure(onRedisFailure(node.object("onRedisFailure"), nearCache))
+                .invalidation(invalidation(node, strategy))
+                .warmUp(node.has("warmUp") ? warmUp(node.object("warmUp")) : null)
+                .writeBehind(writeBehind(node, strategy))
+                .http(node.has("http") ? http(node, strategy, storage) : null)
+                .suspended(node.bool("suspended", false))
+                .tags(node.has("tags") ? tags(node) : null)
+                .overBudget(
+                        node.has("overBudget")
+                                ? new OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
+                                : null)
+                .build();
     }
 
     private static CacheEntry.Tags tags(DocumentNode cache) {

@@ -173,54 +173,24 @@ public record CacheEntry(
                 null);
     }
 
-    /** The same for responses of an app. */
+    /** Returns a builder with the required settings. */
+    public static CacheEntryBuilder builder(String cluster, String keyPrefix, Duration ttl) {
+        return new CacheEntryBuilder().cluster(cluster).keyPrefix(keyPrefix).ttl(ttl);
+    }
+
+    /** Returns a builder with the settings of this cache. */
+    public CacheEntryBuilder toBuilder() {
+        return new CacheEntryBuilder(this);
+    }
+
+    /** Returns the same cache for other HTTP responses. */
     public CacheEntry withHttp(HttpCaching responses) {
-        return new CacheEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                strategy,
-                ttl,
-                ttlJitterPercent,
-                negativeTtl,
-                refreshAhead,
-                stampedeProtection,
-                storage,
-                nearCache,
-                readFrom,
-                onRedisFailure,
-                invalidation,
-                warmUp,
-                writeBehind,
-                responses,
-                suspended,
-                tags,
-                overBudget);
+        return toBuilder().http(responses).build();
     }
 
     /** Returns the same cache with other settings for tags. */
     public CacheEntry withTags(Tags settings) {
-        return new CacheEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                strategy,
-                ttl,
-                ttlJitterPercent,
-                negativeTtl,
-                refreshAhead,
-                stampedeProtection,
-                storage,
-                nearCache,
-                readFrom,
-                onRedisFailure,
-                invalidation,
-                warmUp,
-                writeBehind,
-                http,
-                suspended,
-                settings,
-                overBudget);
+        return toBuilder().tags(settings).build();
     }
 
     /** Returns the {@code storage.maxValueSize} of the policy, also while the namespace exceeds its memory budget. */

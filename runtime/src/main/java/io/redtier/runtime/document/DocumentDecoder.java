@@ -172,27 +172,22 @@ final class DocumentDecoder {
             node.error("key", "is empty; list at least one entry, such as [{\"from\": \"ClientIp\"}]");
         }
         DocumentNode response = node.object("response");
-        LimitEntry limit = new LimitEntry(
-                clusterOf(node),
-                node.optionalText("policy", ""),
-                keyPrefix(node),
-                node.constant("mode", LimitEntry.Mode.class, LimitEntry.Mode.Enforce),
-                algorithm,
-                rate,
-                key,
-                LimitDecoder.when(node.object("when")),
-                cost,
-                new Response(
+        LimitEntry limit = LimitEntry.builder(clusterOf(node), keyPrefix(node), algorithm, rate, key)
+                .policy(node.optionalText("policy", ""))
+                .mode(node.constant("mode", LimitEntry.Mode.class, LimitEntry.Mode.Enforce))
+                .when(LimitDecoder.when(node.object("when")))
+                .cost(cost)
+                .response(new Response(
                         (int) response.integer("status", 429L, 400, 599),
-                        response.constant("headers", Response.Headers.class, Response.Headers.Draft)),
-                node.constant("onRedisFailure", LimitEntry.OnRedisFailure.class, LimitEntry.OnRedisFailure.Allow),
-                JwtDecoder.of(node),
-                null,
-                List.of(),
-                calendar,
-                lease,
-                CountingDecoder.responseCost(node, algorithm, rate),
-                CountingDecoder.reservation(node, algorithm, rate));
+                        response.constant("headers", Response.Headers.class, Response.Headers.Draft)))
+                .onRedisFailure(node.constant(
+                        "onRedisFailure", LimitEntry.OnRedisFailure.class, LimitEntry.OnRedisFailure.Allow))
+                .jwt(JwtDecoder.of(node))
+                .calendar(calendar)
+                .lease(lease)
+                .responseCost(CountingDecoder.responseCost(node, algorithm, rate))
+                .reservation(CountingDecoder.reservation(node, algorithm, rate))
+                .build();
         limit = PlanDecoder.addTo(limit, node);
         if (limit.usesToken() && limit.jwt() == null) {
             node.error("jwt", "is missing; a limit that uses a token needs jwt.issuers");

@@ -3,8 +3,6 @@ package io.redtier.runtime.document;
 import io.redtier.runtime.document.RouteEntry.Match;
 import io.redtier.runtime.document.RouteEntry.MatchType;
 import io.redtier.runtime.document.RouteEntry.ValueMatch;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Decodes the section {@code gateway} of a policy document. Pure functions, apart from the errors they collect. */
@@ -20,16 +18,8 @@ final class GatewayDecoder {
     }
 
     private static GatewayEntry.Policy policy(DocumentNode node) {
-        List<Network> proxies = new ArrayList<>();
-        List<String> blocks = node.texts("trustedProxies");
-        for (int i = 0; i < blocks.size(); i++) {
-            try {
-                proxies.add(Network.parse(blocks.get(i)));
-            } catch (IllegalArgumentException e) {
-                node.error("trustedProxies[" + i + "]", e.getMessage());
-            }
-        }
-        return new GatewayEntry.Policy(proxies, node.bool("targetsWorkloads", false));
+        return new GatewayEntry.Policy(
+                LimitDecoder.networks(node, "trustedProxies"), node.bool("targetsWorkloads", false));
     }
 
     private static RouteEntry route(DocumentNode node) {

@@ -107,7 +107,7 @@ final class LimitDecoder {
                 node.has("authenticated") ? (Boolean) node.bool("authenticated", true) : null);
     }
 
-    private static List<Network> networks(DocumentNode node, String field) {
+    static List<Network> networks(DocumentNode node, String field) {
         List<Network> networks = new ArrayList<>();
         List<String> texts = node.texts(field);
         for (int i = 0; i < texts.size(); i++) {

@@ -88,96 +88,36 @@ public record LimitEntry(
                 null);
     }
 
+    /** Returns a builder with the required settings. */
+    public static LimitEntryBuilder builder(
+            String cluster, String keyPrefix, Algorithm algorithm, Rate rate, List<KeyPart> key) {
+        LimitEntryBuilder builder = new LimitEntryBuilder().cluster(cluster).keyPrefix(keyPrefix);
+        return builder.algorithm(algorithm).rate(rate).key(key);
+    }
+
+    /** Returns a builder with the settings of this limit. */
+    public LimitEntryBuilder toBuilder() {
+        return new LimitEntryBuilder(this);
+    }
+
     /** Returns the same limit with other token settings. */
     public LimitEntry withJwt(JwtEntry other) {
-        return new LimitEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                mode,
-                algorithm,
-                rate,
-                key,
-                when,
-                cost,
-                response,
-                onRedisFailure,
-                other,
-                plans,
-                overrides,
-                calendar,
-                lease,
-                responseCost,
-                reservation);
+        return toBuilder().jwt(other).build();
     }
 
     /** Returns the same limit with other plans and overrides. */
     public LimitEntry withPlans(LimitPlans otherPlans, List<LimitPlans.SubjectOverride> otherOverrides) {
-        return new LimitEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                mode,
-                algorithm,
-                rate,
-                key,
-                when,
-                cost,
-                response,
-                onRedisFailure,
-                jwt,
-                otherPlans,
-                otherOverrides,
-                calendar,
-                lease,
-                responseCost,
-                reservation);
+        return toBuilder().plans(otherPlans).overrides(otherOverrides).build();
     }
 
     /** Returns the same limit with another reservation, or with none for null. */
     public LimitEntry withReservation(Reservation other) {
-        return new LimitEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                mode,
-                algorithm,
-                rate,
-                key,
-                when,
-                cost,
-                response,
-                onRedisFailure,
-                jwt,
-                plans,
-                overrides,
-                calendar,
-                lease,
-                responseCost,
-                other);
+        return toBuilder().reservation(other).build();
     }
 
     /** Returns the limit as it applies to one plan or subject: with that rate, and without plans and overrides. */
     public LimitEntry withOnlyRate(Rate other) {
-        return new LimitEntry(
-                cluster,
-                policy,
-                keyPrefix,
-                mode,
-                algorithm,
-                other,
-                key,
-                when,
-                cost,
-                response,
-                onRedisFailure,
-                jwt,
-                null,
-                List.of(),
-                calendar,
-                lease,
-                responseCost,
-                reservation);
+        return toBuilder().rate(other).plans(null).overrides(List.of()).build();
     }
 
     /** Returns what {@code rate.limit} refers to, such as "per 1m", "per month (UTC)" or "at a time". */

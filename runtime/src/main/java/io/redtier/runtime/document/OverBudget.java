@@ -30,26 +30,9 @@ public record OverBudget(
         long lowered = cache.http() == null ? 1 : Math.min(usual, PATH_VERSION_BYTES);
         boolean lower = exceeded && cache.strategy() != Strategy.WriteBehind;
         Storage storage = cache.storage();
-        return new CacheEntry(
-                cache.cluster(),
-                cache.policy(),
-                cache.keyPrefix(),
-                cache.strategy(),
-                cache.ttl(),
-                cache.ttlJitterPercent(),
-                cache.negativeTtl(),
-                cache.refreshAhead(),
-                cache.stampedeProtection(),
-                new Storage(storage.format(), lower ? lowered : usual, storage.compressAbove()),
-                cache.nearCache(),
-                cache.readFrom(),
-                cache.onRedisFailure(),
-                cache.invalidation(),
-                cache.warmUp(),
-                cache.writeBehind(),
-                cache.http(),
-                cache.suspended(),
-                cache.tags(),
-                exceeded ? new OverBudget(usual) : null);
+        return cache.toBuilder()
+                .storage(new Storage(storage.format(), lower ? lowered : usual, storage.compressAbove()))
+                .overBudget(exceeded ? new OverBudget(usual) : null)
+                .build();
     }
 }

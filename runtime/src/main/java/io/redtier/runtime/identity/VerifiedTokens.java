@@ -2,10 +2,8 @@ package io.redtier.runtime.identity;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.redtier.runtime.protocol.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /**
@@ -23,13 +21,8 @@ final class VerifiedTokens {
     /** A token as one verifier sees it: another verifier has other issuers, audiences or claims. */
     record Key(long verifier, long hash0, long hash1, long hash2, long hash3) {
         static Key of(long verifier, String token) {
-            try {
-                ByteBuffer hash = ByteBuffer.wrap(
-                        MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-                return new Key(verifier, hash.getLong(), hash.getLong(), hash.getLong(), hash.getLong());
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
-            }
+            ByteBuffer hash = ByteBuffer.wrap(Sha256.of(token));
+            return new Key(verifier, hash.getLong(), hash.getLong(), hash.getLong(), hash.getLong());
         }
     }
 

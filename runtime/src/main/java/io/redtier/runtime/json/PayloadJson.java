@@ -63,6 +63,9 @@ public final class PayloadJson<T> {
      * @throws IllegalArgumentException if the value cannot be written, or would lose data
      */
     public byte[] write(T value) {
+        if (RawValues.isRaw(type)) {
+            return RawValues.write(value);
+        }
         try {
             byte[] usual = writer.writeValueAsBytes(value);
             if (!checked || value == null || loss(value, usual).isEmpty()) {
@@ -173,6 +176,9 @@ public final class PayloadJson<T> {
     }
 
     private T readWith(ObjectReader configured, byte[] stored) throws IOException {
+        if (RawValues.isRaw(type)) {
+            return RawValues.read(stored);
+        }
         if (allowsLoss || !JsonFactory.FORMAT_NAME_JSON.equals(json.getFactory().getFormatName())) {
             return configured.readValue(stored);
         }

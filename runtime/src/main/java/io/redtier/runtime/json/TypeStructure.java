@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.redtier.runtime.RawJson;
 import io.redtier.runtime.reflect.InstanceFields;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -45,7 +46,10 @@ public final class TypeStructure {
     }
 
     private static boolean isUntyped(Class<?> type) {
-        return type == Object.class || JsonNode.class.isAssignableFrom(type) || Jackson3Trees.isTree(type);
+        return type == Object.class
+                || type == RawJson.class
+                || JsonNode.class.isAssignableFrom(type)
+                || Jackson3Trees.isTree(type);
     }
 
     private void add(JavaType type) {

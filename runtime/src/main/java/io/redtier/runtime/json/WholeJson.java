@@ -69,6 +69,9 @@ public final class WholeJson<T> {
      * @throws IOException       if the value cannot be written at all
      */
     public byte[] write(T value) throws IOException {
+        if (RawValues.isRaw(type)) {
+            return RawValues.write(value);
+        }
         return exact || !checked ? writer.writeValueAsBytes(value) : writeVerified(value);
     }
 
@@ -106,6 +109,9 @@ public final class WholeJson<T> {
      * @throws IOException if it is JSON of another type, so that properties would be made up or converted
      */
     public T read(byte[] stored) throws IOException {
+        if (RawValues.isRaw(type)) {
+            return RawValues.read(stored);
+        }
         T value = readTrusted(stored);
         if (checked && value != null) {
             try {

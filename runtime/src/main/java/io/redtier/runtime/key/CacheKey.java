@@ -4,7 +4,6 @@ import io.redtier.runtime.method.KeyText;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The key of a Spring or Quarkus cache as Redis and other instances know it. A key that version 0.2.0 accepted keeps its
@@ -34,8 +33,8 @@ public record CacheKey(String text, String identity, boolean isSimple) {
                     '#' + HexFormat.of().formatHex(Digests.sha256(identity), 0, DIGEST_BYTES), identity, false);
         }
         boolean simple = key instanceof KeyParts several
-                ? Arrays.stream(several.parts()).allMatch(part -> isScalar(part) && !"null".equals(part))
-                : isScalar(key);
+                ? Arrays.stream(several.parts()).allMatch(part -> KeyText.isScalar(part) && !"null".equals(part))
+                : KeyText.isScalar(key);
         return new CacheKey(text, identity, simple);
     }
 
@@ -63,15 +62,5 @@ public record CacheKey(String text, String identity, boolean isSimple) {
 
     private static Object asList(Object key) {
         return key instanceof KeyParts several ? Arrays.asList(several.parts()) : key;
-    }
-
-    private static boolean isScalar(Object key) {
-        return key instanceof String
-                || key instanceof Number
-                || key instanceof Boolean
-                || key instanceof Character
-                || key instanceof Enum<?>
-                || key instanceof UUID
-                || key != null && key.getClass().getPackageName().equals("java.time");
     }
 }

@@ -1,8 +1,7 @@
 package io.redtier.runtime.key;
 
+import io.redtier.runtime.protocol.Sha256;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** Computes SHA-256 of strings. Pure. */
 public final class Digests {
@@ -12,11 +11,7 @@ public final class Digests {
     public static byte[] sha256(CharSequence text) {
         ByteBuffer units = ByteBuffer.allocate(2 * text.length());
         units.asCharBuffer().put(text.toString());
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(units.array());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
-        }
+        return Sha256.newDigest().digest(units.array());
     }
 
     /** Returns the first 64 bits of {@link #sha256}. */

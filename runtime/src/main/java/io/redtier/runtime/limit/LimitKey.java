@@ -5,13 +5,10 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.identity.Identity;
+import io.redtier.runtime.protocol.Sha256;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -164,12 +161,7 @@ final class LimitKey {
         if (subject.length() <= MAX_LENGTH) {
             return subject;
         }
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(subject.getBytes(StandardCharsets.UTF_8));
-            return "sha256=" + HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
-        }
+        return "sha256=" + Sha256.hex(subject);
     }
 
     private static String value(KeyPart part, RequestAttributes request, String template) {

@@ -1,10 +1,7 @@
 package io.redtier.runtime.limit;
 
 import io.redtier.runtime.document.LimitEntry;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.redtier.runtime.protocol.Sha256;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -37,11 +34,6 @@ final class SecretValues {
 
     /** Returns {@code sha256:} followed by the first 32 hexadecimal digits of the value's SHA-256. */
     static String hash(String value) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.UTF_8));
-            return PREFIX + HexFormat.of().formatHex(hash, 0, BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
-        }
+        return PREFIX + Sha256.hex(value, BYTES);
     }
 }

@@ -1,11 +1,12 @@
 package io.redtier.runtime.limit;
 
+import static io.redtier.runtime.redis.ScriptValues.bytes;
+
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptCall;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,9 +160,5 @@ final class TicketCall implements ClusterCall {
             }
         }
         return String.join("|", parts);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

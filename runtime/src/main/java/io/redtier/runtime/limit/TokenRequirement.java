@@ -42,18 +42,15 @@ final class TokenRequirement {
      * metrics and top keys treat the rejection like any other.
      */
     static LimitEntry rejection(LimitEntry limit) {
-        return new LimitEntry(
-                        limit.cluster(),
-                        limit.policy(),
-                        limit.keyPrefix(),
-                        limit.mode(),
-                        LimitEntry.Algorithm.FixedWindow,
-                        new LimitEntry.Rate(0, Duration.ofSeconds(1), null),
-                        List.of(new KeyPart(KeyPart.Source.ClientIp, null)),
-                        new LimitEntry.When(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false),
-                        1,
-                        new Response(UNAUTHORIZED, Response.Headers.None),
-                        limit.onRedisFailure())
-                .withJwt(limit.jwt());
+        LimitEntry.Rate nothing = new LimitEntry.Rate(0, Duration.ofSeconds(1), null);
+        List<KeyPart> key = List.of(new KeyPart(KeyPart.Source.ClientIp, null));
+        return LimitEntry.builder(limit.cluster(), limit.keyPrefix(), LimitEntry.Algorithm.FixedWindow, nothing, key)
+                .policy(limit.policy())
+                .mode(limit.mode())
+                .when(new LimitEntry.When(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false))
+                .response(new Response(UNAUTHORIZED, Response.Headers.None))
+                .onRedisFailure(limit.onRedisFailure())
+                .jwt(limit.jwt())
+                .build();
     }
 }

@@ -12,6 +12,7 @@ import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.PubSubNotifier;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,7 +24,6 @@ import java.util.concurrent.ThreadLocalRandom;
  * which wakes other processes.
  */
 public final class LeaseLock implements Lock, Lease.Issuer {
-    private static final int MAX_KEY_LENGTH = 1024;
     /** Longest pause between two attempts: the message of a release can be lost, and an owner can die. */
     private static final long MAX_PAUSE_MILLIS = 1000;
 
@@ -191,7 +191,7 @@ public final class LeaseLock implements Lock, Lease.Issuer {
     record Location(LockKey lock, LockEntry policy) {}
 
     Location location(String key) {
-        check(key);
+        KeyLength.check("lock", name, key);
         ActivePolicy active = policies.current();
         LockEntry policy = active.lock(name);
         return new Location(LockKey.of(active.redis(policy.cluster()), policy, name, key), policy);
@@ -201,13 +201,6 @@ public final class LeaseLock implements Lock, Lease.Issuer {
     public LockExplanation explain(String key) {
         Location location = location(key);
         return location.lock().explain(name, key, location.policy());
-    }
-
-    private void check(String key) {
-        if (key == null || key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
-            throw new IllegalArgumentException("key of lock \"" + name + "\" must have 1 to " + MAX_KEY_LENGTH
-                    + " characters, not " + (key == null ? "null" : key.length()));
-        }
     }
 
     private LockAcquisition.Attempt attempt(Location location, String key) {

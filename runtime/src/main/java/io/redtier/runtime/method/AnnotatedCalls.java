@@ -114,7 +114,7 @@ public final class AnnotatedCalls {
                         return CompletableFuture.<Void>failedFuture(failure);
                     }
                     return decision.allowed()
-                            ? turn(decision.delay())
+                            ? redtier.traced().stage(turn(decision.delay()))
                             : CompletableFuture.<Void>failedFuture(new RateLimitedException(decision));
                 })
                 .thenCompose(goesOn -> goesOn);

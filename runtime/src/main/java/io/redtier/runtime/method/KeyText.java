@@ -1,13 +1,10 @@
 package io.redtier.runtime.method;
 
+import io.redtier.runtime.protocol.Sha256;
 import java.lang.reflect.RecordComponent;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -62,7 +59,7 @@ public final class KeyText {
         if (text.isEmpty()) {
             return EMPTY;
         }
-        return text.length() <= LONGEST ? text : text.substring(0, HEAD) + '#' + sha256(text);
+        return text.length() <= LONGEST ? text : text.substring(0, HEAD) + '#' + Sha256.hex(text);
     }
 
     private static String parts(Stream<?> parts, boolean sortSets) {
@@ -76,13 +73,15 @@ public final class KeyText {
                 .collect(Collectors.joining(",", SEVERAL, ")"));
     }
 
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
-        }
+    /** Returns whether the {@code toString} of a key is the same in every process. */
+    public static boolean isScalar(Object key) {
+        return key instanceof String
+                || key instanceof Number
+                || key instanceof Boolean
+                || key instanceof Character
+                || key instanceof Enum<?>
+                || key instanceof UUID
+                || key != null && key.getClass().getPackageName().equals("java.time");
     }
 
     private static String plain(Object key, boolean sortSets) {
@@ -105,12 +104,7 @@ public final class KeyText {
         if (key instanceof Collection<?> all) {
             return parts(all.stream(), sortSets);
         }
-        if (key instanceof Number
-                || key instanceof Boolean
-                || key instanceof Character
-                || key instanceof Enum<?>
-                || key instanceof UUID
-                || key.getClass().getPackageName().equals("java.time")) {
+        if (isScalar(key)) {
             return key.toString();
         }
         throw new IllegalArgumentException(

@@ -25,13 +25,17 @@ final class MethodLoad {
     }
 
     /** @param withoutCache calls the method without storing its result */
-    Object get(Callable<Object> method, Supplier<Object> withoutCache) {
+    Lookup<Object> get(Callable<Object> method, Supplier<Object> withoutCache) {
         Lookup<Object> found = attempt(method);
         if (found == null) {
             entries.redis().blocking().invalidate(key.text());
             found = attempt(method);
         }
-        return found == null ? withoutCache.get() : found.value();
+        return found == null ? bypass(withoutCache.get()) : found;
+    }
+
+    private static Lookup<Object> bypass(Object value) {
+        return new Lookup<>(value, Lookup.Source.BYPASS);
     }
 
     private Lookup<Object> attempt(Callable<Object> method) {
@@ -39,14 +43,16 @@ final class MethodLoad {
     }
 
     /** @param mayBlock whether the calling thread may wait for Redis, so that the method can start in it */
-    CompletionStage<Object> getAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
+    CompletionStage<Lookup<Object>> getAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
         CompletionStage<Lookup<Object>> first = attemptAsync(method, mayBlock);
         // If the first attempt had to wait, another thread continues here.
         boolean stillInCaller = mayBlock && first.toCompletableFuture().isDone();
         return first.thenCompose(found -> found != null
                         ? CompletableFuture.completedFuture(found)
                         : invalidate(stillInCaller).thenCompose(done -> attemptAsync(method, stillInCaller)))
-                .thenCompose(found -> found == null ? method.get() : CompletableFuture.completedFuture(found.value()));
+                .thenCompose(found -> found == null
+                        ? method.get().thenApply(MethodLoad::bypass)
+                        : CompletableFuture.completedFuture(found));
     }
 
     private CompletionStage<Boolean> invalidate(boolean mayBlock) {

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * stored for an equal key, or it is a miss. No key or value makes a call fail, except a write-behind change; Redis does
  * only with {@code onRedisFailure: Fail}. Thread-safe.
  */
-public final class ObjectCache {
+public sealed class ObjectCache permits TracedObjectCache {
     private final Entries entries;
     private final LabeledCache redis;
     private final PendingChanges changes;
@@ -37,6 +37,10 @@ public final class ObjectCache {
         this.changes = changes;
         this.fallback = fallback;
         this.blockingCalls = blockingCalls;
+    }
+
+    ObjectCache(ObjectCache same) {
+        this(same.entries, same.changes, same.fallback, same.blockingCalls);
     }
 
     /**
@@ -162,10 +166,14 @@ public final class ObjectCache {
      * @throws CacheLoadException if the method threw a checked exception; unchecked ones pass unchanged
      */
     public Object get(Object key, Callable<Object> method) {
+        return lookUp(key, method).value();
+    }
+
+    Lookup<Object> lookUp(Object key, Callable<Object> method) {
         CacheKey stable = entries.key(key);
         if (stable == null) {
             Read read = readWithoutRedis(key);
-            return read.hit() == null ? stored(read, call(method)) : read.hit().value();
+            return read.hit() == null ? stored(read, call(method)) : read.hit();
         }
         Callable<Object> newest = () -> {
             Lookup<Object> pending = changes.find(stable);
@@ -181,12 +189,17 @@ public final class ObjectCache {
      * timed out waiting for another load; else it starts in a thread of the library
      */
     public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> method, boolean mayBlock) {
+        return lookUpAsync(key, method, mayBlock).thenApply(Lookup::value);
+    }
+
+    CompletionStage<Lookup<Object>> lookUpAsync(
+            Object key, Supplier<CompletionStage<Object>> method, boolean mayBlock) {
         CacheKey stable = entries.key(key);
         if (stable == null) {
             Read read = readWithoutRedis(key);
             return read.hit() == null
                     ? method.get().thenApply(value -> stored(read, value))
-                    : CompletableFuture.completedFuture(read.hit().value());
+                    : CompletableFuture.completedFuture(read.hit());
         }
         Supplier<CompletionStage<Object>> newest =
                 () -> (mayBlock ? CompletableFuture.completedFuture(changes.find(stable)) : pendingAsync(stable))
@@ -195,9 +208,9 @@ public final class ObjectCache {
         return new MethodLoad(entries, stable).getAsync(newest, mayBlock);
     }
 
-    private static Object stored(Read read, Object value) {
+    private Lookup<Object> stored(Read read, Object value) {
         read.prepareStore(value).run();
-        return value;
+        return new Lookup<>(value, isLocal() ? Lookup.Source.LOADED : Lookup.Source.BYPASS);
     }
 
     private Object call(Callable<Object> method) {

@@ -6,6 +6,7 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.graph.AllowedClasses;
 import io.redtier.runtime.graph.ObjectGraphs;
+import io.redtier.runtime.trace.Tracing;
 import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.lang.reflect.Type;
 import java.util.Map;
@@ -47,16 +48,18 @@ public final class ObjectCaches {
     private final ObjectMapper json;
     private final ObjectCacheSettings settings;
     private final Time time;
+    private final Tracing tracing;
     private final JsonTypes jsonTypes;
     private final EntrySigner signer;
     private final Map<String, Shared> shared = new ConcurrentHashMap<>();
     private final Map<Handle, ObjectCache> caches = new ConcurrentHashMap<>();
 
-    public ObjectCaches(Parts parts, ObjectMapper json, ObjectCacheSettings settings, Time time) {
+    public ObjectCaches(Parts parts, ObjectMapper json, ObjectCacheSettings settings, Time time, Tracing tracing) {
         this.parts = parts;
         this.json = json;
         this.settings = settings;
         this.time = time;
+        this.tracing = tracing;
         this.jsonTypes = new JsonTypes(json);
         this.signer =
                 new EntrySigner(() -> Optional.ofNullable(settings.signingKey()).or(parts.signingKey()));
@@ -86,7 +89,7 @@ public final class ObjectCaches {
                         settings.fallbackTtl() == null ? null : new LocalFallback(settings, time),
                         new AtomicReference<>()));
         ObjectGraphs graphs = new ObjectGraphs(handle.loader(), cache.allowed().forType(handle.type()));
-        return new ObjectCache(
+        ObjectCache created = new ObjectCache(
                 new Entries(
                         handle.name(),
                         cache.redis(),
@@ -97,5 +100,6 @@ public final class ObjectCaches {
                         type -> parts.changes().apply(handle.name(), type), handle.type(), cache.typeOfChanges()),
                 cache.fallback(),
                 parts.blockingCalls());
+        return tracing.equals(Tracing.NONE) ? created : new TracedObjectCache(handle.name(), created, tracing);
     }
 }

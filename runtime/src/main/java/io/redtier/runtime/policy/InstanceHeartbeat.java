@@ -46,6 +46,7 @@ final class InstanceHeartbeat {
         instances = Math.toIntExact((Long) reply.get(0));
         idKey = key;
         id = ScriptValues.text(reply.get(1));
+        redis.refreshZone(KeySchema.reportsKey(workload), new String(instance, StandardCharsets.US_ASCII));
     }
 
     /** Removes this instance, so that the operator does not wait for it. */

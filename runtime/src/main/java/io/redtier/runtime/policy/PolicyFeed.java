@@ -6,6 +6,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.thread.DaemonThreads;
+import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,7 @@ final class PolicyFeed implements AutoCloseable {
         while (open) {
             try {
                 subscribe();
-                open = pause(RESUBSCRIBE) && !closed;
+                open = Sleep.forMillis(RESUBSCRIBE.toMillis()) && !closed;
             } catch (Throwable e) {
                 // Even logging may fail for lack of memory; the feed must go on.
                 LockSupport.parkNanos(RESUBSCRIBE.toNanos());
@@ -177,16 +178,6 @@ final class PolicyFeed implements AutoCloseable {
             if (news.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS)) {
                 news.drainPermits();
             }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static boolean pause(Duration time) {
-        try {
-            Thread.sleep(time.toMillis());
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -3,28 +3,31 @@ package io.redtier.runtime.queue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.redtier.runtime.JobEvent;
+import io.redtier.runtime.Job;
 import io.redtier.runtime.NewJob;
+import io.redtier.runtime.RawJson;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.PayloadJson;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Encodes payloads and events of one queue as JSON. Thread-safe. */
+/** Encodes payloads and results of one queue as JSON. Thread-safe. */
 final class JobCodec<T> {
     private static final Logger LOG = LoggerFactory.getLogger(JobCodec.class);
     private static final int LARGEST_PAYLOAD = 1 << 20;
-    private static final ObjectMapper EVENTS = new ObjectMapper();
 
     private final String queue;
+    private final ObjectMapper mapper;
     private final UnreadableJobs unreadable;
     private final PayloadJson<T> json;
     private final AtomicBoolean warned = new AtomicBoolean();
 
     JobCodec(String queue, PayloadFormat format, JavaType type) {
         this.queue = queue;
+        this.mapper = format.mapper();
         this.unreadable = new UnreadableJobs(queue);
         this.json = new PayloadJson<>("queue \"" + queue + '"', format, type, this::warnOnce);
     }
@@ -69,20 +72,24 @@ final class JobCodec<T> {
         return unreadable;
     }
 
-    static byte[] encode(JobEvent event) {
-        try {
-            return EVENTS.writeValueAsBytes(event);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialize the job event", e);
+    /** Returns the JSON of a job's result; null for null. */
+    String encodeResult(Object result) {
+        if (result == null) {
+            return null;
         }
-    }
-
-    /** @throws IllegalArgumentException if it is none */
-    static JobEvent event(String text) {
+        byte[] written;
         try {
-            return EVENTS.readValue(text, JobEvent.class);
+            written = result instanceof RawJson raw ? raw.toBytes() : mapper.writeValueAsBytes(result);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not a valid queue event: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException(
+                    "the result of a job of queue \"" + queue + "\" cannot be serialized as JSON: " + e.getMessage(),
+                    e);
         }
+        if (written.length > Job.MAX_RESULT_BYTES) {
+            throw new IllegalArgumentException("the result of a job of queue \"" + queue + "\" is " + written.length
+                    + " bytes as JSON, but the maximum is " + Job.MAX_RESULT_BYTES
+                    + "; store the data elsewhere and return a reference to it");
+        }
+        return new String(written, StandardCharsets.UTF_8);
     }
 }

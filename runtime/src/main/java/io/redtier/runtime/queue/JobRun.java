@@ -4,9 +4,11 @@ import io.redtier.runtime.Job;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.JobHandler;
 import io.redtier.runtime.JobLostException;
+import io.redtier.runtime.JobReturnedException;
 import io.redtier.runtime.queue.JobErrors.Stop;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.StreamQueue.Site;
+import io.redtier.runtime.thread.Sleep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -43,6 +45,7 @@ final class JobRun<T> {
 
     private volatile long deadline;
     private volatile int progress;
+    private volatile String resultJson;
     /** Guarded by this: the thread while the handler runs, and why it was interrupted. */
     private Thread handling;
 
@@ -79,6 +82,10 @@ final class JobRun<T> {
             meters.unreadable(System.nanoTime() - started);
             return null;
         }
+        if (error instanceof JobReturnedException && !wasSilent()) {
+            persist(END, () -> ReturnedJobs.giveBack(site.store(), claimed));
+            return null;
+        }
         JobEvent.Type result = error instanceof UnreadablePayload && !expired ? null : finish(error);
         if (result == null) {
             meters.lost();
@@ -92,6 +99,10 @@ final class JobRun<T> {
         return turn != null && persist("the start of the job after", this::beginNext) && turn.next() != null
                 ? turn
                 : null;
+    }
+
+    private synchronized boolean wasSilent() {
+        return stopped == Stop.SILENT;
     }
 
     private boolean giveBack(String reason) {
@@ -111,7 +122,7 @@ final class JobRun<T> {
             T payload = codec.decodeForHandler(claimed.payload());
             synchronized (this) {
                 if (stopped != Stop.NONE) {
-                    return new InterruptedException();
+                    return new JobReturnedException("its worker was stopped before the handler started");
                 }
                 handling = Thread.currentThread();
             }
@@ -198,7 +209,7 @@ final class JobRun<T> {
                 long now = System.nanoTime();
                 refusals = site.store().redis().current().isReachable() ? refusals + 1 : 0;
                 boolean refused = refusals > MAX_REFUSALS && now - deadline >= 0;
-                if (abandoned || refused || now - end >= 0 || !pause()) {
+                if (abandoned || refused || now - end >= 0 || !Sleep.forMillis(PAUSE_MILLIS)) {
                     LOG.warn(
                             "{} job {} of queue \"{}\" could not be recorded in Redis: {}",
                             what,
@@ -212,7 +223,8 @@ final class JobRun<T> {
     }
 
     private byte[] event(JobEvent.Type type, String error) {
-        return JobCodec.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, error));
+        String result = type == JobEvent.Type.Completed ? resultJson : null;
+        return JobEvents.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, error, result));
     }
 
     private void prolong(long since) {
@@ -228,6 +240,15 @@ final class JobRun<T> {
         if (System.nanoTime() - deadline >= 0) {
             interrupt(Stop.SILENT);
         }
+    }
+
+    /** Returns the job of a silent handler while its workers stop; false if the handler is not silent. */
+    boolean interruptForStopIfSilent() {
+        boolean silent = System.nanoTime() - deadline >= 0;
+        if (silent) {
+            interruptForStop();
+        }
+        return silent;
     }
 
     void interruptForStop() {
@@ -248,18 +269,8 @@ final class JobRun<T> {
         }
     }
 
-    private static boolean pause() {
-        try {
-            Thread.sleep(PAUSE_MILLIS);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     /** The job as the handler sees it. */
-    private final class Handle implements Job<T> {
+    private final class Handle implements Job<T>, JobSpans.Linked {
         private final T payload;
 
         Handle(T payload) {
@@ -269,6 +280,11 @@ final class JobRun<T> {
         @Override
         public String id() {
             return claimed.id();
+        }
+
+        @Override
+        public String traceParent() {
+            return claimed.traceParent();
         }
 
         @Override
@@ -293,6 +309,11 @@ final class JobRun<T> {
         @Override
         public void extend() {
             extend(null);
+        }
+
+        @Override
+        public void result(Object result) {
+            resultJson = codec.encodeResult(result);
         }
 
         private void extend(Integer percent) {

@@ -78,8 +78,9 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
      *
      * @param spared    attempts that do not count
      * @param exhausted whether its last attempt timed out, so that it must not run again
+     * @param traceParent the span that added it, or null
      */
-    record Claimed(Reserved reserved, int attempt, int spared, byte[] payload, boolean exhausted) {
+    record Claimed(Reserved reserved, int attempt, int spared, byte[] payload, boolean exhausted, String traceParent) {
         String id() {
             return reserved.id();
         }
@@ -98,14 +99,21 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
         return new Topic(redis, keys.events());
     }
 
-    /** Adds jobs; returns for each whether it was new. */
-    List<Boolean> add(List<Sent> jobs) {
+    /**
+     * Adds jobs; returns for each whether it was new.
+     *
+     * @param traceParent the span that adds them, or null
+     */
+    List<Boolean> add(List<Sent> jobs, String traceParent) {
         List<String> named = new ArrayList<>(List.of(keys.ready(), keys.delayed(), keys.meta(), keys.forgotten()));
         List<byte[]> arguments = new ArrayList<>(List.of(bytes(keys.base()), bytes(Tokens.next())));
         for (Sent job : jobs) {
             named.add(keys.job(job.id()));
             arguments.add(job.payload());
             arguments.add(bytes(job.delay().toMillis()));
+        }
+        if (traceParent != null) {
+            arguments.add(bytes(traceParent));
         }
         return ((List<?>) redis.eval(ADD, named, arguments, Repeat.PATIENT))
                 .stream().map(ScriptValues::isOne).toList();
@@ -182,7 +190,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                 Math.toIntExact((Long) job.get(0)),
                 Math.toIntExact((Long) job.get(1)),
                 (byte[]) job.get(2),
-                !isOne(job.get(3)));
+                !isOne(job.get(3)),
+                job.size() > 4 ? text(job.get(4)) : null);
     }
 
     /** False if another worker has it. */

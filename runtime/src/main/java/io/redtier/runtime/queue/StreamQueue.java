@@ -16,6 +16,7 @@ import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.queue.QueueStore.Sent;
 import io.redtier.runtime.redis.PubSubNotifier;
 import io.redtier.runtime.redis.Subscription;
+import io.redtier.runtime.trace.Tracing;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public final class StreamQueue<T> implements Queue<T> {
     private final PolicyStore policies;
     private final PubSubNotifier notifier;
     private final QueueMeters meters;
+    private final JobSpans spans;
     private final Set<AutoCloseable> running;
 
     /**
@@ -60,12 +62,14 @@ public final class StreamQueue<T> implements Queue<T> {
             PolicyStore policies,
             PubSubNotifier notifier,
             QueueMeters meters,
+            Tracing tracing,
             Set<AutoCloseable> running) {
         this.name = name;
         this.codec = new JobCodec<>(name, json, type);
         this.policies = policies;
         this.notifier = notifier;
         this.meters = meters;
+        this.spans = new JobSpans(name, tracing);
         this.running = running;
     }
 
@@ -81,6 +85,10 @@ public final class StreamQueue<T> implements Queue<T> {
 
     @Override
     public List<Added> addAll(Collection<? extends NewJob<? extends T>> jobs) {
+        return spans.send(jobs.size(), traceParent -> addAll(jobs, traceParent));
+    }
+
+    private List<Added> addAll(Collection<? extends NewJob<? extends T>> jobs, String traceParent) {
         QueueStore store = store();
         List<Sent> all = jobs.stream().map(codec::encode).toList();
         List<Added> added = new ArrayList<>(all.size());
@@ -88,21 +96,21 @@ public final class StreamQueue<T> implements Queue<T> {
         long bytes = 0;
         for (Sent job : all) {
             if (chunk.size() == MOST_JOBS || bytes + job.payload().length > MOST_BYTES) {
-                send(store, chunk, added);
+                send(store, chunk, traceParent, added);
                 bytes = 0;
             }
             chunk.add(job);
             bytes += job.payload().length;
         }
-        send(store, chunk, added);
+        send(store, chunk, traceParent, added);
         return added;
     }
 
-    private static void send(QueueStore store, List<Sent> chunk, List<Added> added) {
+    private static void send(QueueStore store, List<Sent> chunk, String traceParent, List<Added> added) {
         if (chunk.isEmpty()) {
             return;
         }
-        List<Boolean> isNew = store.add(chunk);
+        List<Boolean> isNew = store.add(chunk, traceParent);
         for (int i = 0; i < chunk.size(); i++) {
             added.add(new Added(chunk.get(i).id(), isNew.get(i)));
         }
@@ -117,7 +125,7 @@ public final class StreamQueue<T> implements Queue<T> {
         store();
         codec.noteWorkers();
         StreamWorkers<T> workers = new StreamWorkers<>(
-                name, codec, handler, () -> site(policies.current()), notifier, meters, running::remove);
+                name, codec, spans.traced(handler), () -> site(policies.current()), notifier, meters, running::remove);
         running.add(workers);
         workers.start();
         return workers;
@@ -171,6 +179,11 @@ public final class StreamQueue<T> implements Queue<T> {
 
     @Override
     public Listening onEvent(Consumer<JobEvent> listener) {
+        return onEvent(listener, () -> {});
+    }
+
+    @Override
+    public Listening onEvent(Consumer<JobEvent> listener, Runnable subscribed) {
         if (listener == null) {
             throw new IllegalArgumentException("the listener of queue \"" + name + "\" must not be null");
         }
@@ -180,11 +193,12 @@ public final class StreamQueue<T> implements Queue<T> {
                     @Override
                     public void subscribed() {
                         LOG.debug("subscribed to events of queue \"{}\"", name);
+                        subscribed.run();
                     }
 
                     @Override
                     public void message(String text) {
-                        listener.accept(JobCodec.event(text));
+                        listener.accept(JobEvents.decode(text));
                     }
                 });
         return subscription.closedWith(running);

@@ -74,12 +74,12 @@ final class StreamWorkers<T> implements Workers {
         this.onClose = onClose;
         AtomicInteger number = new AtomicInteger();
         this.executor = Executors.newCachedThreadPool(
-                task -> daemon(task, "redtier-queue-" + queue + "-" + number.incrementAndGet()));
+                task -> DaemonThreads.create(task, "redtier-queue-" + queue + "-" + number.incrementAndGet()));
     }
 
     void start() {
         meters.show();
-        daemon(this::claimUntilClosed, "redtier-queue-" + queue).start();
+        DaemonThreads.create(this::claimUntilClosed, "redtier-queue-" + queue).start();
     }
 
     private void claimUntilClosed() {
@@ -254,7 +254,7 @@ final class StreamWorkers<T> implements Workers {
         closed = true;
         nextJobs.close();
         wake();
-        boolean done = awaitEnd(patience);
+        boolean done = awaitJobs(patience);
         if (!done) {
             busy.forEach(worker -> worker.run.interruptForStop());
             // Interrupted jobs are returned, which needs open connections.
@@ -269,6 +269,23 @@ final class StreamWorkers<T> implements Workers {
         executor.shutdown();
         onClose.accept(this);
         return done;
+    }
+
+    /** Watches the running jobs in place of the claiming thread, which has ended; false if one was not done in time. */
+    private boolean awaitJobs(Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        boolean inTime = true;
+        while (deadline - System.nanoTime() > LONGEST_PAUSE.toNanos()
+                && !Thread.currentThread().isInterrupted()) {
+            if (awaitEnd(LONGEST_PAUSE)) {
+                return inTime;
+            }
+            for (Worker worker : busy) {
+                inTime &= !worker.run.interruptForStopIfSilent();
+                worker.run.noteUnfinished();
+            }
+        }
+        return awaitEnd(Duration.ofNanos(deadline - System.nanoTime())) && inTime;
     }
 
     private boolean awaitEnd(Duration patience) {
@@ -288,9 +305,5 @@ final class StreamWorkers<T> implements Workers {
     @Override
     public void close() {
         stop(PATIENCE);
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        return DaemonThreads.create(task, name);
     }
 }

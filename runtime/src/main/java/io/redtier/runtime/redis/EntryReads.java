@@ -2,7 +2,6 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +32,13 @@ public final class EntryReads {
 
     /** One entry. */
     public static List<byte[]> read(RedisConnection redis, ReadFrom from, String key, boolean hash) {
-        byte[] name = utf8(key);
+        byte[] name = ScriptValues.bytes(key);
         return redis.read(from, key, client -> orNothing(() -> read(client, name, hash)));
     }
 
     /** Reads some fields of a Hash: field and value in turn, without absent ones. */
     public static List<byte[]> readFields(RedisConnection redis, ReadFrom from, String key, byte[]... fields) {
-        byte[] name = utf8(key);
+        byte[] name = ScriptValues.bytes(key);
         return redis.read(
                 from,
                 key,
@@ -84,7 +83,7 @@ public final class EntryReads {
 
     /** Reads one entry; its reply is for {@link #entryOrFailure}. */
     static CommandObject<?> command(String key, boolean hash) {
-        return hash ? COMMANDS.hgetAll(utf8(key)) : COMMANDS.get(utf8(key));
+        return hash ? COMMANDS.hgetAll(ScriptValues.bytes(key)) : COMMANDS.get(ScriptValues.bytes(key));
     }
 
     /** The entry, or a {@link JedisException}. */
@@ -151,9 +150,5 @@ public final class EntryReads {
             flat.add(value);
         });
         return flat;
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,7 +1,6 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.AbstractPipeline;
@@ -37,15 +36,16 @@ public final class EntryWrites {
                     try (AbstractPipeline pipeline = client.pipelined()) {
                         List<Response<?>> replies = new ArrayList<>(2 * entries.size() + 1);
                         List<byte[]> leases = entries.stream()
-                                .map(entry -> utf8(entry.leaseKey()))
+                                .map(entry -> ScriptValues.bytes(entry.leaseKey()))
                                 .toList();
                         // With its source: an unknown hash would fail in the middle of the pipeline.
                         replies.add(pipeline.eval(RELEASE_ALL.source(), leases, List.of()));
                         for (Entry entry : entries) {
                             SetParams ttl = SetParams.setParams().px(entry.ttlMillis());
-                            replies.add(pipeline.set(utf8(entry.key()), entry.value(), ttl));
+                            replies.add(pipeline.set(ScriptValues.bytes(entry.key()), entry.value(), ttl));
                             if (!entry.channel().isEmpty()) {
-                                replies.add(pipeline.publish(utf8(entry.channel()), utf8(entry.message())));
+                                replies.add(pipeline.publish(
+                                        ScriptValues.bytes(entry.channel()), ScriptValues.bytes(entry.message())));
                             }
                         }
                         pipeline.sync();
@@ -55,9 +55,5 @@ public final class EntryWrites {
                     return null;
                 },
                 Repeat.SAFE);
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

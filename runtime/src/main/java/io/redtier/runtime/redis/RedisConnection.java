@@ -5,7 +5,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
-import java.nio.charset.StandardCharsets;
+import io.redtier.runtime.document.ZoneHint;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -112,7 +112,7 @@ public final class RedisConnection implements AutoCloseable {
 
     /** The value of a String key, or null. */
     public byte[] get(String key) {
-        byte[] name = utf8(key);
+        byte[] name = ScriptValues.bytes(key);
         return call(client -> client.get(name), Repeat.SAFE);
     }
 
@@ -120,7 +120,7 @@ public final class RedisConnection implements AutoCloseable {
     public void delete(String... keys) {
         byte[][] names = new byte[keys.length][];
         for (int i = 0; i < keys.length; i++) {
-            names[i] = utf8(keys[i]);
+            names[i] = ScriptValues.bytes(keys[i]);
         }
         call(client -> client.del(names), Repeat.SAFE);
     }
@@ -149,7 +149,7 @@ public final class RedisConnection implements AutoCloseable {
         if (clustered) {
             throw calls.unavailable("waiting for replicas is not supported in Cluster mode", null);
         }
-        List<byte[]> names = keys.stream().map(RedisConnection::utf8).toList();
+        List<byte[]> names = keys.stream().map(ScriptValues::bytes).toList();
         Duration patience = settings.commandTimeout().dividedBy(2);
         return call(client -> ReplicatedReply.eval(client, script, names, args, replicas, patience), repeat);
     }
@@ -203,6 +203,14 @@ public final class RedisConnection implements AutoCloseable {
     /** Pings all subscriptions, to detect dead connections; to be called about every ten seconds. */
     public void pingSubscriptions() {
         subscriptions.pingAll();
+    }
+
+    /** Reads the operator's {@link ZoneHint} for an instance, unless the application has never read from replicas. */
+    public void refreshZone(String reportsKey, String instance) {
+        if (replicas.isUsed()) {
+            String hint = call(client -> client.hget(reportsKey, ZoneHint.field(instance)), Repeat.SAFE);
+            replicas.prefer(ZoneHint.read(hint).map(ZoneHint::addresses).orElse(List.of()));
+        }
     }
 
     /** Whether the last calls were answered. */
@@ -325,9 +333,5 @@ public final class RedisConnection implements AutoCloseable {
         return repeat == Repeat.PATIENT
                 ? Retries.within(settings.retryFor(), () -> current().calls.call(command, true))
                 : current().calls.call(command, repeat == Repeat.SAFE);
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

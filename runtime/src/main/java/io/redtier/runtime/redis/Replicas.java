@@ -25,8 +25,8 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Reads from replicas. While there are reads, each primary is asked once a second for its replicas and their offsets.
- * Replicas that lag are left out, and so are all replicas of a primary that does not answer. If no replica answers,
- * the caller asks the primary. Thread-safe.
+ * Replicas that lag are left out, and so are all replicas of a primary that does not answer. Replicas in this
+ * instance's zone are preferred. If no replica answers, the caller asks the primary. Thread-safe.
  */
 final class Replicas implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
@@ -38,6 +38,11 @@ final class Replicas implements AutoCloseable {
     private final JedisClientConfig config;
     private final Function<HostAndPort, UnifiedJedis> factory;
     private final Map<HostAndPort, List<Replica>> close = new ConcurrentHashMap<>();
+
+    /** The subset of {@link #close} in this instance's zone. */
+    private final Map<HostAndPort, List<Replica>> sameZone = new ConcurrentHashMap<>();
+
+    private volatile List<String> addressesInZone = List.of();
     private volatile long lastUse;
     /** Guarded by this; null until the first read. */
     private volatile ScheduledExecutorService worker;
@@ -86,12 +91,34 @@ final class Replicas implements AutoCloseable {
             }
             return null;
         }
+        Replica replica = choose(sameZone.getOrDefault(primary, List.of()));
+        if (replica == null) {
+            replica = choose(replicas);
+        }
+        // Only one, then the primary, to bound the duration of the read.
+        return replica == null ? null : ask(replica, command);
+    }
+
+    /** Returns whether the application has read from replicas. */
+    boolean isUsed() {
+        return worker != null;
+    }
+
+    /** Sets the IP addresses of the Redis nodes in this instance's zone. The next poll applies them. */
+    void prefer(List<String> addresses) {
+        addressesInZone = addresses;
+    }
+
+    /** Returns a random replica that accepts reads; null if there is none. */
+    private static Replica choose(List<Replica> replicas) {
+        if (replicas.isEmpty()) {
+            return null;
+        }
         int first = ThreadLocalRandom.current().nextInt(replicas.size());
         for (int i = 0; i < replicas.size(); i++) {
             Replica replica = replicas.get((first + i) % replicas.size());
             if (replica.breaker.permits()) {
-                // Only one, then the primary, to bound the duration of the read.
-                return ask(replica, command);
+                return replica;
             }
         }
         return null;
@@ -152,13 +179,14 @@ final class Replicas implements AutoCloseable {
             List<HostAndPort> now =
                     present == null || idle ? List.of() : present.all().get();
             close.keySet().retainAll(now);
+            sameZone.keySet().retainAll(now);
             watched.keySet().removeIf(primary -> {
                 if (!now.contains(primary)) {
                     watched.get(primary).connection.close();
                 }
                 return !now.contains(primary);
             });
-            now.forEach(primary -> close.put(primary, replicasOf(primary)));
+            now.forEach(this::update);
             forgetUnused();
             known.values().forEach(Replicas::probeIfSuspended);
         } catch (RuntimeException | Error e) {
@@ -166,6 +194,16 @@ final class Replicas implements AutoCloseable {
             close.clear();
             LOG.debug("could not discover the replicas of {}", cluster, e);
         }
+    }
+
+    private void update(HostAndPort primary) {
+        List<Replica> replicas = replicasOf(primary);
+        sameZone.put(
+                primary,
+                replicas.stream()
+                        .filter(replica -> addressesInZone.contains(replica.address.getHost()))
+                        .toList());
+        close.put(primary, replicas);
     }
 
     private List<Replica> replicasOf(HostAndPort primary) {

@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ final class Retries {
                 return call.get();
             } catch (RedisUnavailableException e) {
                 long pause = pauses.next(e);
-                if (pause < 0 || !slept(pause)) {
+                if (pause < 0 || !Sleep.forMillis(pause)) {
                     throw e;
                 }
             }
@@ -54,15 +55,5 @@ final class Retries {
 
     private static boolean isRefusal(RedisUnavailableException e) {
         return e.getCause() instanceof JedisException cause && Failure.of(cause) == Failure.ANSWERED;
-    }
-
-    private static boolean slept(long millis) {
-        try {
-            Thread.sleep(millis);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

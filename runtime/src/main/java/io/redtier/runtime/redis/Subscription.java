@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 import redis.clients.jedis.JedisPubSub;
 
 /**
- * Subscribes to one channel in its own thread, and again half a second after the connection was lost. Messages in
- * between are missed, which {@link Listener#subscribed} tells. Thread-safe.
+ * Subscribes to one channel in its own thread, and again half a second after the connection was lost or the
+ * topic has changed. Messages in between are missed, which {@link Listener#subscribed} tells. Thread-safe.
  */
 public final class Subscription implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
@@ -86,7 +86,7 @@ public final class Subscription implements AutoCloseable {
     private void subscribe() {
         try {
             Topic topic = topics.get();
-            current = new Forward(topic.channel());
+            current = new Forward(topic);
             topic.redis().subscribe(current, topic.channel());
         } catch (RedisUnavailableException e) {
             LOG.debug("resubscribing", e);
@@ -120,9 +120,9 @@ public final class Subscription implements AutoCloseable {
 
     /** A listener that throws loses that message alone. */
     private final class Forward extends JedisPubSub {
-        private final String topic;
+        private final Topic topic;
 
-        Forward(String topic) {
+        Forward(Topic topic) {
             this.topic = topic;
         }
 
@@ -141,13 +141,29 @@ public final class Subscription implements AutoCloseable {
             guarded(() -> listener.message(text));
         }
 
+        /** Subscriptions are pinged after each change of the policies, which may have moved the topic. */
+        @Override
+        public void onPong(String text) {
+            if (hasMoved()) {
+                Subscriptions.end(this);
+            }
+        }
+
+        private boolean hasMoved() {
+            try {
+                return !topic.equals(topics.get());
+            } catch (RuntimeException withoutPolicy) {
+                return false;
+            }
+        }
+
         private void guarded(Runnable call) {
             try {
                 if (!isClosed()) {
                     call.run();
                 }
             } catch (RuntimeException e) {
-                LOG.error("a listener of channel {} failed; it still receives later messages", topic, e);
+                LOG.error("a listener of channel {} failed; it still receives later messages", topic.channel(), e);
             }
         }
     }

@@ -3,10 +3,13 @@ package io.redtier.runtime.writebehind;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.CacheExpiry;
+import io.redtier.runtime.CacheSteps.Claim;
+import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +49,26 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
                 .thenCompose(waiting -> waiting == null
                         ? loader.load(key).thenApply(value -> value)
                         : CompletableFuture.completedFuture(waiting.value()));
+    }
+
+    @Override
+    public CompletionStage<Claim<T>> claim(String key) {
+        List<Site> sites = changes.sites();
+        return sites.isEmpty()
+                ? values.claim(key)
+                : values.claim(key).thenApplyAsync(claim -> orPending(sites, key, claim), operations.callbacks());
+    }
+
+    /** The origin lacks a change that waits to be written, so that change replaces the load. */
+    private Claim<T> orPending(List<Site> sites, String key, Claim<T> claim) {
+        Lookup<T> waiting = claim.found() == null ? pendingWrites.serve(changes.waiting(sites, key)) : null;
+        if (waiting == null) {
+            return claim;
+        }
+        if (claim.lease() != null) {
+            claim.lease().store(waiting.value(), ChronoUnit.FOREVER.getDuration());
+        }
+        return new Claim<>(new Found<>(waiting.value(), waiting.source(), false), null);
     }
 
     @Override

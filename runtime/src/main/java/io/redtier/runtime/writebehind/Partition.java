@@ -123,11 +123,6 @@ record Partition(RedisConnection redis, String base) {
         return (byte[]) redis.eval(READ, List.of(changes(), pending()), List.of(name(key)), Repeat.SAFE);
     }
 
-    /** Acquires or keeps the partition, and reads from its first change on. */
-    Taken take(String flusher, Duration lease, int most, Duration age) {
-        return take(flusher, lease, most, age, FIRST, 0, 0);
-    }
-
     /**
      * Acquires or keeps the partition, and reads from a later change on.
      *

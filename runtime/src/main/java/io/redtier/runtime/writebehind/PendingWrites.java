@@ -13,6 +13,7 @@ import io.redtier.runtime.json.PayloadJson;
 import io.redtier.runtime.json.WholeJson;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.RedisConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import org.slf4j.LoggerFactory;
 /** Records and finds the pending changes of one cache, in current and previous locations. Thread-safe. */
 public final class PendingWrites<T> {
     private static final Logger LOG = LoggerFactory.getLogger(PendingWrites.class);
-    private static final int MAX_KEY_LENGTH = 1024;
     /** For changes from before the cache got another strategy: written soon, polled once a second. */
     private static final WriteBehind LEFT_OVER = new WriteBehind(Duration.ofSeconds(1), 100, 1, 5);
 
@@ -207,10 +207,7 @@ public final class PendingWrites<T> {
     }
 
     private String key(String key) {
-        if (key == null || key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
-            throw new IllegalArgumentException("key of cache \"" + cache + "\" must have 1 to " + MAX_KEY_LENGTH
-                    + " characters, not " + (key == null ? "null" : key.length()));
-        }
+        KeyLength.check("cache", cache, key);
         return key;
     }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import io.redtier.runtime.json.WholeJson;
+import io.redtier.runtime.redis.ScriptValues;
 import java.io.IOException;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -70,7 +71,7 @@ class StructureLabelTest {
 
     @Test
     void entriesAreSharedWithVersionsThatHaveNoLabel() throws IOException {
-        assertThat(read(List.of(HashFields.utf8("{\"expires\":1}\n")), Token.class))
+        assertThat(read(List.of(ScriptValues.bytes("{\"expires\":1}\n")), Token.class))
                 .isEqualTo(new Token(1));
         assertThat(new WholeJson<Token>(JSON, JSON.constructType(Token.class))
                         .read(stored(new Token(1), Storage.Format.Json).get(0)))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.Storage;
+import io.redtier.runtime.redis.ScriptValues;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +95,7 @@ class ValueCodecTest {
         assertThatThrownBy(() -> codec.decode(List.of("{broken".getBytes(StandardCharsets.UTF_8))))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("the stored value is not valid JSON for ");
-        assertThatThrownBy(() -> codec.decode(List.of(HashFields.utf8("id"), HashFields.utf8("\"42\""))))
+        assertThatThrownBy(() -> codec.decode(List.of(ScriptValues.bytes("id"), ScriptValues.bytes("\"42\""))))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the stored Hash has no field @redtier");
     }

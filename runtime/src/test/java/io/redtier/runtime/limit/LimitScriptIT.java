@@ -13,6 +13,7 @@ import io.redtier.runtime.limit.LimitTrial.Leap;
 import io.redtier.runtime.limit.LimitTrial.Request;
 import io.redtier.runtime.limit.LimitTrial.Step;
 import io.redtier.runtime.testing.Documents;
+import io.redtier.runtime.testing.FewerTries;
 import io.redtier.runtime.testing.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tuple;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ import redis.clients.jedis.Jedis;
  * The script in a real Redis decides what the plain models of its algorithms decide, tick by tick. Its clock is replaced
  * by one that the test moves, and its keys do not expire: what is out of date must count as nothing by itself.
  */
+@AddLifecycleHook(FewerTries.class)
 class LimitScriptIT {
     private static RedisServers servers;
     private static final List<Jedis> ALL = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.Tier;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class HitEqualsMissIT {
     private static final long SEED = Long.getLong("seed", 20_261_226);
-    private static final int ROUNDS = 500;
+    private static final int ROUNDS = Tier.isFull() ? 500 : 100;
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -61,7 +61,7 @@ class PartitionIT {
     }
 
     private List<Entry> take() {
-        return partition.take("me", LEASE, 1000, Duration.ZERO).entries();
+        return partition.take("me", LEASE, 1000, Duration.ZERO, "", 0, 0).entries();
     }
 
     private static String value(Entry entry) {
@@ -92,7 +92,9 @@ class PartitionIT {
                 "redis.call('XADD', KEYS[1], ARGV[1], 'key', '42', 'value', 'lamp')",
                 List.of(partition.base() + ":changes"),
                 List.of(ahead));
-        assertThat(partition.take("me", LEASE, 1000, Duration.ofSeconds(1)).entries())
+        assertThat(partition
+                        .take("me", LEASE, 1000, Duration.ofSeconds(1), "", 0, 0)
+                        .entries())
                 .extracting(PartitionIT::value)
                 .containsExactly("lamp");
         assertThat(partition.content().oldestAgeMillis()).isZero();
@@ -126,7 +128,7 @@ class PartitionIT {
     @Test
     void aNewlyAcquiredPartitionIsReadFromItsFirstChangeEvenAfterALostReply() {
         append("42", "old");
-        Partition.Taken before = partition.take("me", LEASE, 1000, Duration.ZERO);
+        Partition.Taken before = partition.take("me", LEASE, 1000, Duration.ZERO, "", 0, 0);
         redis.del(partition.base() + ":owner");
         // It goes on behind the change that has failed. This reply is lost.
         partition.take("me", LEASE, 1000, Duration.ZERO, before.last(), 1, before.token());
@@ -163,7 +165,7 @@ class PartitionIT {
         append("42", "lamp");
         List<Entry> late = take();
         redis.del(partition.base() + ":owner");
-        partition.take("other", LEASE, 1000, Duration.ZERO);
+        partition.take("other", LEASE, 1000, Duration.ZERO, "", 0, 0);
         Ended ended = new Ended("42", List.of(late.get(0).id()));
         assertThat(partition.done("me", List.of(ended))).isFalse();
         assertThat(partition.fail("me", ended, "no", 1)).isFalse();

@@ -52,7 +52,8 @@ class PartitionLeaseIT {
 
     private PartitionLease hold(Duration longestWrite) {
         long before = System.nanoTime();
-        assertThat(partition.take("me", LEASE, 10, Duration.ZERO).token()).isPositive();
+        assertThat(partition.take("me", LEASE, 10, Duration.ZERO, "", 0, 0).token())
+                .isPositive();
         return new PartitionLease(partition, "me", LEASE, before, longestWrite, executor);
     }
 
@@ -74,7 +75,8 @@ class PartitionLeaseIT {
             other.set("catalog:behind:{products/3}:owner", "another");
             assertThatThrownBy(() -> new CountDownLatch(1).await()).isInstanceOf(InterruptedException.class);
             assertThat(lease.isHeld()).isFalse();
-            assertThat(partition.take("me", LEASE, 10, Duration.ZERO).token()).isZero();
+            assertThat(partition.take("me", LEASE, 10, Duration.ZERO, "", 0, 0).token())
+                    .isZero();
         }
     }
 }

@@ -25,10 +25,12 @@ public class PaymentResource {
     private static final Pattern KEY = Pattern.compile("[!-~]{1,128}");
 
     private final Payments payments;
+    private final Receipts receipts;
     private final Caller caller;
 
-    PaymentResource(Payments payments, Caller caller) {
+    PaymentResource(Payments payments, Receipts receipts, Caller caller) {
         this.payments = payments;
+        this.receipts = receipts;
         this.caller = caller;
     }
 
@@ -53,6 +55,7 @@ public class PaymentResource {
         checks.orThrow();
         caller.mustBe("userId", request.userId());
         Payment payment = payments.pay(request, idempotencyKey);
+        receipts.request(payment);
         return Response.created(URI.create("/api/v1/payments/" + payment.orderId()))
                 .entity(payment)
                 .build();

@@ -33,6 +33,14 @@ public class AccountTable {
                 .findFirst();
     }
 
+    /** Returns the mail address of an account. */
+    public Optional<String> email(String name) {
+        return database
+                .query("SELECT email FROM account WHERE name = ?", columns -> columns.getString("email"), name)
+                .stream()
+                .findFirst();
+    }
+
     /** Whether there is such an account. */
     boolean exists(String name) {
         return !database.query("SELECT 1 FROM account WHERE name = ?", columns -> 1, name)

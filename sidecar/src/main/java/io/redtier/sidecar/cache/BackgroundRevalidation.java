@@ -3,6 +3,7 @@ package io.redtier.sidecar.cache;
 import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
@@ -16,7 +17,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.HostAndPort;
-import io.vertx.core.net.SocketAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,12 +39,12 @@ final class BackgroundRevalidation {
             "Host");
 
     private final HttpClient client;
-    private final SocketAddress app;
+    private final AppAddress app;
     private final CacheContext cacheContext;
     private final CacheRules cacheRules;
     private final Set<String> running = new HashSet<>();
 
-    BackgroundRevalidation(HttpClient client, SocketAddress app, CacheContext cacheContext, CacheRules cacheRules) {
+    BackgroundRevalidation(HttpClient client, AppAddress app, CacheContext cacheContext, CacheRules cacheRules) {
         this.cacheRules = cacheRules;
         this.client = client;
         this.app = app;
@@ -97,11 +97,12 @@ final class BackgroundRevalidation {
         long requestTime = cacheContext.now();
         long lease =
                 cacheRequest.cacheRule().policy().stampedeProtection().lease().toMillis();
-        return client.request(new RequestOptions()
-                        .setServer(app)
-                        .setMethod(HttpMethod.GET)
-                        .setURI(uri)
-                        .setTimeout(lease))
+        return app.request(
+                        client,
+                        new RequestOptions()
+                                .setMethod(HttpMethod.GET)
+                                .setURI(uri)
+                                .setTimeout(lease))
                 .compose(request -> {
                     if (authority != null) {
                         request.authority(authority);

@@ -2,6 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.problem.ProblemDocument;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.http.HttpServerRequest;
@@ -99,15 +100,10 @@ record CacheResponder(
         if (!(failure instanceof RedisUnavailableException)) {
             LOG.error("a request bypasses the cache because the cache failed", failure);
         } else if (cacheRule.failsWithoutRedis()) {
-            refuse.accept(
-                    request,
-                    new Problem(
-                            "cache-unavailable",
-                            "Cache unavailable",
-                            503,
-                            "the cache \"" + cacheRule.name()
-                                    + "\" is unreachable, and its policy is configured to fail requests in"
-                                    + " that case"));
+            String detail = "the cache \"" + cacheRule.name()
+                    + "\" is unreachable, and its policy is configured to fail requests in that case";
+            ProblemDocument problem = new ProblemDocument("cache-unavailable", "Cache unavailable", 503, detail);
+            refuse.accept(request, new Problem(problem.withRetryAfter(1)));
             return;
         }
         bypass(request, cacheRule, "bypass; detail=redis-unavailable");

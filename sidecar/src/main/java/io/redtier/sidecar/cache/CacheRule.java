@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.CredentialHeaders;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
  * @param paths  whose responses it caches
  * @param vary   names of the request headers that are part of each cache key, in lower case and sorted
  * @param credentialHeaders finds the credentials of requests
+ * @param keyPrefix the start of the keys of responses, see {@link CredentialHeaders#fingerprint}
  * @param secretParameters tell which queries are hashed in keys
  * @param steps  the cache itself
  */
@@ -26,6 +28,7 @@ public record CacheRule(
         List<PathPattern> paths,
         List<String> vary,
         CredentialHeaders credentialHeaders,
+        String keyPrefix,
         SecretParameters secretParameters,
         CacheSteps<ResponseCacheEntry> steps) {
     /** @param secrets see {@link IdentityHeaders#secrets} */
@@ -33,18 +36,21 @@ public record CacheRule(
             String name, CacheEntry policy, Set<String> secrets, CacheSteps<ResponseCacheEntry> steps) {
         TreeSet<String> vary = new TreeSet<>();
         policy.http().vary().forEach(header -> vary.add(header.toLowerCase(Locale.ROOT)));
+        CredentialHeaders credentials =
+                new CredentialHeaders(secrets, policy.http().identityHeaders(), List.copyOf(vary));
         return new CacheRule(
                 name,
                 policy,
                 policy.http().paths().stream().map(PathPattern::of).toList(),
                 List.copyOf(vary),
-                new CredentialHeaders(secrets, policy.http().identityHeaders(), List.copyOf(vary)),
+                credentials,
+                ResponseKeys.prefix(credentials.fingerprint()),
                 SecretParameters.NONE,
                 steps);
     }
 
     CacheRule with(SecretParameters parameters) {
-        return new CacheRule(name, policy, paths, vary, credentialHeaders, parameters, steps);
+        return new CacheRule(name, policy, paths, vary, credentialHeaders, keyPrefix, parameters, steps);
     }
 
     boolean matches(List<String> segments) {

@@ -1,18 +1,17 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.CacheSteps;
+import io.redtier.httprules.cache.IdentityHeaders;
+import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.limit.PathPattern;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The cache rules of the policy document in force. Thread-safe. */
@@ -21,7 +20,6 @@ public final class CacheRules {
 
     private final ThrottledPurge throttledPurge = new ThrottledPurge(PURGE_INTERVAL, this::purgeTagged);
     private PolicyDocument document;
-    private Function<String, CacheSteps<ResponseCacheEntry>> caches;
     private volatile List<CacheRule> rules = List.of();
     private Redtier connected;
     private volatile CachePurge untaggedResponses;
@@ -39,22 +37,17 @@ public final class CacheRules {
     /** Sets where the caches come from; the document may have come before. */
     public synchronized void connect(Redtier redtier) {
         connected = redtier;
-        connect((String name) -> redtier.cacheSteps(name, ResponseCacheEntry.class));
-    }
-
-    synchronized void connect(Function<String, CacheSteps<ResponseCacheEntry>> source) {
-        caches = source;
         rebuild();
     }
 
     private void rebuild() {
         List<CacheRule> found = new ArrayList<>();
-        if (document != null && caches != null) {
+        if (document != null && connected != null) {
             Set<String> secrets = IdentityHeaders.secrets(document.limits().values());
             SecretParameters parameters = SecretParameters.of(document.limits().values());
             document.caches().forEach((name, policy) -> {
                 if (policy.http() != null) {
-                    found.add(CacheRule.of(name, policy, secrets, caches.apply(name))
+                    found.add(CacheRule.of(name, policy, secrets, connected.cacheSteps(name, ResponseCacheEntry.class))
                             .with(parameters));
                 }
             });

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.sidecar.http.Requests;
+import io.redtier.httprules.request.Requests;
 import io.vertx.core.MultiMap;
 import java.net.URI;
 import java.util.LinkedHashSet;

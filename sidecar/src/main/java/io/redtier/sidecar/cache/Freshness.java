@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.RequestCacheControl;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import java.time.Duration;

@@ -1,14 +1,15 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.CacheAction;
+import io.redtier.httprules.request.Requests;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
+import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Problem;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.httpproxy.ProxyInterceptor;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class ResponseCache {
             Vertx vertx,
             WorkerExecutor workers,
             HttpClient client,
-            SocketAddress app,
+            AppAddress app,
             BiConsumer<HttpServerRequest, ProxyInterceptor> forward,
             BiConsumer<HttpServerRequest, Problem> refuse) {
         CacheContext cacheContext =
@@ -94,7 +95,7 @@ public final class ResponseCache {
          * @param cacheRequest null: no cache is for its path
          * @param cacheMatch   null if the response was not looked up, or takes another round trip
          */
-        private record Prepared(CacheRequest cacheRequest, CacheRequest.Kind kind, CacheMatch cacheMatch) {}
+        private record Prepared(CacheRequest cacheRequest, CacheAction kind, CacheMatch cacheMatch) {}
 
         @Override
         public Object prepareNow(HttpServerRequest request) {
@@ -104,7 +105,7 @@ public final class ResponseCache {
                 return null;
             }
             Prepared prepared = prepare(request, path, cacheRule);
-            if (prepared.kind != CacheRequest.Kind.LOOKUP) {
+            if (prepared.kind != CacheAction.LOOKUP) {
                 return prepared;
             }
             CacheMatch inMemory = cacheContext.responseStore().findInMemory(prepared.cacheRequest, refresher);
@@ -118,14 +119,14 @@ public final class ResponseCache {
             for (HttpServerRequest request : requests) {
                 Prepared prepared = prepare(request);
                 all.add(prepared);
-                if (prepared.kind == CacheRequest.Kind.LOOKUP) {
+                if (prepared.kind == CacheAction.LOOKUP) {
                     lookups.add(prepared.cacheRequest);
                 }
             }
             Iterator<CacheMatch> cacheMatches =
                     cacheContext.responseStore().findAll(lookups).iterator();
-            all.replaceAll(one -> ((Prepared) one).kind == CacheRequest.Kind.LOOKUP
-                    ? new Prepared(((Prepared) one).cacheRequest, CacheRequest.Kind.LOOKUP, cacheMatches.next())
+            all.replaceAll(one -> ((Prepared) one).kind == CacheAction.LOOKUP
+                    ? new Prepared(((Prepared) one).cacheRequest, CacheAction.LOOKUP, cacheMatches.next())
                     : one);
             return all;
         }
@@ -143,11 +144,11 @@ public final class ResponseCache {
         private static Prepared prepare(HttpServerRequest request, String path, CacheRule cacheRule) {
             if (cacheRule == null) {
                 // Its response may name another path, which is cached.
-                boolean invalidates = path != null && CacheRequest.isUnsafe(request);
-                return new Prepared(null, invalidates ? CacheRequest.Kind.INVALIDATE : CacheRequest.Kind.BYPASS, null);
+                boolean invalidates = path != null && CacheAction.isUnsafe(request.method());
+                return new Prepared(null, invalidates ? CacheAction.INVALIDATE : CacheAction.BYPASS, null);
             }
             CacheRequest cacheRequest = CacheRequest.of(request, path, cacheRule);
-            return new Prepared(cacheRequest, cacheRequest.kind(request), null);
+            return new Prepared(cacheRequest, cacheRequest.action(request), null);
         }
 
         @Override

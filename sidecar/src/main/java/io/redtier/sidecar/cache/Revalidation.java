@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.CacheControlParser;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import java.util.Locale;

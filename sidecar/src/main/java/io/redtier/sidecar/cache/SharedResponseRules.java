@@ -1,5 +1,7 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.CacheControlParser;
+import io.redtier.httprules.cache.Credentials;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.CacheAction;
 import io.redtier.runtime.document.TagNames;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
@@ -33,7 +34,7 @@ record TagInvalidation(
     /** Purges the caches if a failed request may have lost an invalidation. Never fails. */
     Future<Void> afterFailure(HttpMethod method, Throwable failure, Unanswered progress) {
         UnreadableResponseException unreadable = UnreadableResponseException.of(failure);
-        if (!CacheRequest.isUnsafe(method)) {
+        if (!CacheAction.isUnsafe(method)) {
             return UnreadableResponseException.isTooLarge(failure)
                     ? throttled.request(CachePurge.reason(unreadable.getMessage()))
                     : Future.succeededFuture();

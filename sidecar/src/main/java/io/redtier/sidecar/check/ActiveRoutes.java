@@ -1,10 +1,10 @@
 package io.redtier.sidecar.check;
 
+import io.redtier.httprules.routes.RouteTable;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
-import io.redtier.sidecar.routes.RouteTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,14 @@
 package io.redtier.sidecar.check;
 
+import io.redtier.httprules.request.RequestTarget;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
-import io.redtier.runtime.RateLimitProblem;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.StartedCheck;
 import io.redtier.sidecar.check.CallStatistics.Result;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.http.RequestBatcher;
-import io.redtier.sidecar.http.RequestTarget;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -164,9 +163,9 @@ public final class Checker {
     }
 
     private static Outcome outcome(Decision decision, String ticket) {
-        Problem problem = decision.allowed() ? null : Problem.of(RateLimitProblem.of(decision));
+        Problem problem = decision.allowed() ? null : Problem.of(decision);
         return new Outcome(
-                new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket),
+                new Verdict(problem, RateLimitHeaders.ofBothDrafts(decision), ticket, decision),
                 decision.delay().toMillis(),
                 decision);
     }

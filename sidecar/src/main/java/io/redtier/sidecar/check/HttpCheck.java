@@ -4,6 +4,7 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.redtier.runtime.GrpcRejection;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
+import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -24,10 +25,12 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
 
     private final Checker checker;
     private final CallStatistics statistics;
+    private final RequestSpans spans;
 
-    public HttpCheck(Checker checker, CallStatistics statistics) {
+    public HttpCheck(Checker checker, CallStatistics statistics, RequestSpans spans) {
         this.checker = checker;
         this.statistics = statistics;
+        this.spans = spans;
     }
 
     @Override
@@ -82,7 +85,8 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
         });
     }
 
-    private static void answer(HttpServerRequest request, Dialect dialect, Verdict verdict) {
+    private void answer(HttpServerRequest request, Dialect dialect, Verdict verdict) {
+        spans.decided(request, verdict.decision());
         HttpServerResponse response = request.response();
         if (response.closed()) {
             return;

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.check;
 
+import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.Network;
@@ -7,7 +8,6 @@ import io.redtier.runtime.policy.ProbeTokens;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -56,7 +56,7 @@ public final class Probes {
 
     private static Verdict verdict(ProbeReport report) {
         return Verdict.rejected(new Problem("probe", "Probe", 429, "the rate limit service has received the probe")
-                .with(ProbeReport.MEMBER, JsonObject.mapFrom(report)));
+                .with(ProbeReport.MEMBER, report));
     }
 
     private ProbeReport report(CheckedRequest request, ActiveRoutes routes) {

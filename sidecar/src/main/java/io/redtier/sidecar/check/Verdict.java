@@ -1,5 +1,6 @@
 package io.redtier.sidecar.check;
 
+import io.redtier.runtime.Decision;
 import io.redtier.sidecar.http.Problem;
 import java.util.Map;
 
@@ -9,12 +10,17 @@ import java.util.Map;
  * @param problem why the request is rejected; null if it is allowed
  * @param headers for the response to the client
  * @param ticket  the value of {@code Redtier-Counted} for the request to the app
+ * @param decision the limiter's decision; null if no limit was checked
  */
-public record Verdict(Problem problem, Map<String, String> headers, String ticket) {
+public record Verdict(Problem problem, Map<String, String> headers, String ticket, Decision decision) {
     /** Replaces any value that the client has sent. */
     static final String NO_TICKET = "-";
 
     static final Verdict UNLIMITED = new Verdict(null, Map.of(), NO_TICKET);
+
+    Verdict(Problem problem, Map<String, String> headers, String ticket) {
+        this(problem, headers, ticket, null);
+    }
 
     /** Returns the verdict for a request that is rejected before any limit is checked. */
     static Verdict rejected(Problem problem) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param listenHost     where clients connect; {@code REDTIER_LISTEN_HOST}, default all addresses
  * @param listenPort     {@code REDTIER_LISTEN_PORT}, 1 to 65535, default 8080; 0 takes any free one
  * @param appHost        where the app listens; {@code REDTIER_APP_HOST}, default 127.0.0.1
- * @param appPort        {@code REDTIER_APP_PORT}, 1 to 65535, to be given
+ * @param appPort        {@code REDTIER_APP_PORT}, 1 to 65535; with the local API it may be unset, which gives 0: no proxy
  * @param appProtocol    what the app speaks; {@code REDTIER_APP_PROTOCOL}, default Http1
  * @param managementPort health and metrics; {@code REDTIER_MANAGEMENT_PORT}, default 9901; 0 takes any free one
  * @param trustedProxies whose {@code X-Forwarded-For} is believed; {@code REDTIER_TRUSTED_PROXIES}, CIDRs separated by
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param drain          longest wait for open requests at the end; {@code REDTIER_DRAIN}, default 20s
  * @param quietToken     what others than the pod itself must have to ask for {@code /health/quiet}; {@code
  *                       REDTIER_QUIET_TOKEN}, default none: everybody may
+ * @param api            the local API; null if it is off
  */
 public record SidecarConfig(
         String listenHost,
@@ -32,19 +33,12 @@ public record SidecarConfig(
         int managementPort,
         List<Network> trustedProxies,
         Duration drain,
-        String quietToken) {
+        String quietToken,
+        ApiConfig api) {
 
-    /** Without a token. */
-    public SidecarConfig(
-            String listenHost,
-            int listenPort,
-            String appHost,
-            int appPort,
-            AppProtocol appProtocol,
-            int managementPort,
-            List<Network> trustedProxies,
-            Duration drain) {
-        this(listenHost, listenPort, appHost, appPort, appProtocol, managementPort, trustedProxies, drain, "");
+    /** Returns false for a worker pod, whose app only uses the local API. */
+    public boolean hasProxy() {
+        return appPort != 0;
     }
 
     /** What is spoken to the app. */
@@ -63,18 +57,25 @@ public record SidecarConfig(
     public static SidecarConfig from(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         Reader read = new Reader(environment, problems);
+        ApiConfig api = ApiConfig.read(read);
+        boolean worker = api != null && read.text("REDTIER_APP_PORT", "").isEmpty();
         SidecarConfig config = new SidecarConfig(
                 read.text("REDTIER_LISTEN_HOST", "0.0.0.0"),
                 read.port("REDTIER_LISTEN_PORT", "8080", 0),
                 read.text("REDTIER_APP_HOST", "127.0.0.1"),
-                read.port("REDTIER_APP_PORT", "", 1),
+                worker ? 0 : read.port("REDTIER_APP_PORT", "", 1),
                 read.protocol("REDTIER_APP_PROTOCOL"),
                 read.port("REDTIER_MANAGEMENT_PORT", "9901", 0),
                 read.networks("REDTIER_TRUSTED_PROXIES"),
                 read.duration("REDTIER_DRAIN", "20s"),
-                read.text("REDTIER_QUIET_TOKEN", ""));
+                read.text("REDTIER_QUIET_TOKEN", ""),
+                api);
         read.logFormat(LogFormat.VARIABLE);
+        if (problems.isEmpty() && api != null) {
+            api.checkPorts(config, problems);
+        }
         if (problems.isEmpty()
+                && config.hasProxy()
                 && config.listenPort() == config.appPort()
                 && (config.listenHost().equals("0.0.0.0") || config.listenHost().equals(config.appHost()))) {
             problems.add("REDTIER_APP_PORT is " + config.appPort()

@@ -1,10 +1,11 @@
 package io.redtier.sidecar.cors;
 
+import io.redtier.httprules.request.Requests;
 import io.redtier.sidecar.cors.CorsMemory.CorsPermission;
 import io.redtier.sidecar.cors.CorsMemory.Key;
+import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClient;
@@ -13,7 +14,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyInterceptor;
 import io.vertx.httpproxy.ProxyResponse;
@@ -39,12 +39,12 @@ public final class CorsHeaders implements ProxyInterceptor {
 
     private final CorsMemory memory;
     private final HttpClient client;
-    private final SocketAddress app;
+    private final AppAddress app;
     private final Map<Key, Future<CorsPermission>> asking = new HashMap<>();
     private long nextNanos = System.nanoTime() - BURST_NANOS;
 
     /** @param client with new connections, on which nothing can go wrong that has to be tried again */
-    public CorsHeaders(CorsMemory memory, HttpClient client, SocketAddress app) {
+    public CorsHeaders(CorsMemory memory, HttpClient client, AppAddress app) {
         this.memory = memory;
         this.client = client;
         this.app = app;
@@ -141,11 +141,12 @@ public final class CorsHeaders implements ProxyInterceptor {
         });
         Forwarding.addForwarded(headers, request);
         headers.set("Origin", key.origin()).set(ASKS_FOR_METHOD, key.method());
-        return client.request(new RequestOptions()
-                        .setServer(app)
-                        .setMethod(HttpMethod.OPTIONS)
-                        .setURI(Requests.originForm(request.uri()))
-                        .setTimeout(LONGEST.toMillis()))
+        return app.request(
+                        client,
+                        new RequestOptions()
+                                .setMethod(HttpMethod.OPTIONS)
+                                .setURI(Requests.originForm(request.uri()))
+                                .setTimeout(LONGEST.toMillis()))
                 .compose(preflight -> {
                     if (request.authority() != null) {
                         preflight.authority(request.authority());

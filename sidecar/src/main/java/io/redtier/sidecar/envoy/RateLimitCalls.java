@@ -8,6 +8,7 @@ import io.redtier.sidecar.check.Checker;
 import io.redtier.sidecar.check.InvalidCallException;
 import io.redtier.sidecar.check.Verdict;
 import io.redtier.sidecar.http.Problem;
+import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -31,10 +32,12 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
 
     private final Checker checker;
     private final CallStatistics statistics;
+    private final RequestSpans spans;
 
-    public RateLimitCalls(Checker checker, CallStatistics statistics) {
+    public RateLimitCalls(Checker checker, CallStatistics statistics, RequestSpans spans) {
         this.checker = checker;
         this.statistics = statistics;
+        this.spans = spans;
     }
 
     @Override
@@ -58,10 +61,11 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
                 body.appendBuffer(part);
             }
         });
-        request.endHandler(end -> answer(request.response(), body));
+        request.endHandler(end -> answer(request, body));
     }
 
-    private void answer(HttpServerResponse response, Buffer body) {
+    private void answer(HttpServerRequest received, Buffer body) {
+        HttpServerResponse response = received.response();
         if (body.length() > MAX_MESSAGE) {
             // An error would let a client with oversized headers pass a gateway that fails open.
             reply(response, RateLimitMessages.write(checker.rejectOversized(), 0, false));
@@ -73,8 +77,10 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
             boolean grpcClient = GrpcRejection.isGrpc(request.headers().get(HttpHeaders.CONTENT_TYPE));
             checker.check(request, response::closed)
                     .onComplete(
-                            (Verdict verdict) ->
-                                    reply(response, RateLimitMessages.write(verdict, call.descriptors(), grpcClient)),
+                            (Verdict verdict) -> {
+                                spans.decided(received, verdict.decision());
+                                reply(response, RateLimitMessages.write(verdict, call.descriptors(), grpcClient));
+                            },
                             failure -> fail(response, INTERNAL, failure.getMessage()));
         } catch (InvalidCallException e) {
             statistics.invalid(e);

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -9,7 +10,6 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 
 /** Pools connections to the app. For one event loop. */
@@ -28,6 +28,7 @@ final class AppConnections {
     private final Vertx vertx;
     private final SidecarConfig config;
     private final Handler<HttpConnection> onOpen;
+    private final AppAddress address;
     private final HttpClient pooled;
     private final HttpClient unpooled;
     private final ConnectionReuse reuse;
@@ -44,12 +45,13 @@ final class AppConnections {
         this.onOpen = onOpen;
         this.vertx = vertx;
         this.config = config;
+        this.address = new AppAddress(config);
         this.pooled = client(options());
         this.unpooled = client(options().setKeepAlive(false));
     }
 
-    SocketAddress address() {
-        return SocketAddress.inetSocketAddress(config.appPort(), config.appHost());
+    AppAddress address() {
+        return address;
     }
 
     LargeHeadBudget largeHeads() {

@@ -1,9 +1,10 @@
 package io.redtier.sidecar.proxy;
 
+import io.redtier.httprules.request.Requests;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.Forwarding;
-import io.redtier.sidecar.http.Requests;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
+import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -27,8 +28,15 @@ final class AppProxy {
     private final OriginClient originClient;
     private final WebSockets webSockets;
     private final AdmittedRequests admitted;
+    private final RequestSpans spans;
 
-    AppProxy(Vertx vertx, AppConnections connections, CorsHeaders corsHeaders, AdmittedRequests admitted) {
+    AppProxy(
+            Vertx vertx,
+            AppConnections connections,
+            CorsHeaders corsHeaders,
+            AdmittedRequests admitted,
+            RequestSpans spans) {
+        this.spans = spans;
         this.admitted = admitted;
         this.connections = connections;
         this.streaming = new ResponseStreaming(vertx, admitted);
@@ -51,11 +59,12 @@ final class AppProxy {
             return;
         }
         // Requests go down this list, responses up.
-        HttpProxy.reverseProxy(OPTIONS, connections.pooled())
+        HttpProxy proxy = HttpProxy.reverseProxy(OPTIONS, connections.pooled())
                 .addInterceptor(streaming)
                 .addInterceptor(forwardedHeaders)
                 .addInterceptor(cache)
-                .addInterceptor(corsHeaders)
+                .addInterceptor(corsHeaders);
+        spans.tracing(proxy, request)
                 .addInterceptor(originClient)
                 .origin(originClient)
                 .handle(withFraming(request));

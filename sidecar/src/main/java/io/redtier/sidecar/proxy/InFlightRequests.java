@@ -35,13 +35,8 @@ public final class InFlightRequests {
         return inFlight.get();
     }
 
-    /** Counts what {@code next} serves. */
-    public Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next) {
-        return counting(next, ResponseListener.NONE);
-    }
-
     /** Counts what {@code next} serves, and tells the listener. A response has only one handler for each event. */
-    Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next, ResponseListener listener) {
+    public Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next, ResponseListener listener) {
         return request -> {
             if (!((ConnectionBase) request.connection()).channel().isActive()) {
                 // Vert.x starts a pipelined request even on a closed connection, and would never report its end.

@@ -57,7 +57,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
 
     OriginClient(AppConnections connections, ResponseStreaming streaming) {
         this.connections = connections;
-        this.toTheApp = new RequestOptions().setServer(connections.address());
+        this.toTheApp = new RequestOptions();
         this.streaming = streaming;
     }
 
@@ -69,7 +69,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     @Override
     public Future<HttpClientRequest> create(ProxyContext context) {
         HttpClient chosen = needsNewConnection(context) ? connections.unpooled() : connections.pooled();
-        return chosen.request(toTheApp).compose(request -> {
+        return connections.address().request(chosen, toTheApp).compose(request -> {
             HttpServerRequest clientRequest = context.request().proxiedRequest();
             if (clientRequest.response().closed()) {
                 release(request);

@@ -5,12 +5,14 @@ import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.cors.CorsMemory;
+import io.redtier.sidecar.delivery.DeliveryPath;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.redtier.sidecar.ratelimit.ClientAddress;
 import io.redtier.sidecar.ratelimit.RateLimitHandler;
 import io.redtier.sidecar.ratelimit.TicketRefunds;
 import io.redtier.sidecar.ratelimit.UntrustedProxies;
+import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -48,6 +50,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private final CorsMemory corsMemory;
     private final UntrustedProxies untrustedProxies;
     private final ConnectionReuse reuse;
+    private final RequestSpans spans;
     private HttpServer server;
 
     public ProxyVerticle(
@@ -59,7 +62,8 @@ public final class ProxyVerticle extends AbstractVerticle {
             LoadShedding shedding,
             CorsMemory corsMemory,
             UntrustedProxies untrustedProxies,
-            ConnectionReuse reuse) {
+            ConnectionReuse reuse,
+            RequestSpans spans) {
         this.config = config;
         this.limiter = limiter.withPermits();
         this.caching = caching;
@@ -69,6 +73,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         this.corsMemory = corsMemory;
         this.untrustedProxies = untrustedProxies;
         this.reuse = reuse;
+        this.spans = spans;
     }
 
     @Override
@@ -91,7 +96,10 @@ public final class ProxyVerticle extends AbstractVerticle {
                         server,
                         shedding::accept,
                         shedding.admitting(
-                                inFlightRequests.counting(chain(admitted, refunds), admitted), refunds::rejected))
+                                inFlightRequests.counting(
+                                        DeliveryPath.hiding(config.api(), spans.starting(chain(admitted, refunds))),
+                                        spans.ending(admitted)),
+                                refunds::rejected))
                 .listen(config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
                 .<Void>mapEmpty()
                 .onComplete(started);
@@ -104,7 +112,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 
-        AppProxy app = new AppProxy(vertx, connections, corsHeaders, admitted);
+        AppProxy app = new AppProxy(vertx, connections, corsHeaders, admitted, spans);
         BatchedHandler cache = caching.handler(
                 vertx,
                 workers,
@@ -113,7 +121,8 @@ public final class ProxyVerticle extends AbstractVerticle {
                 connections.address(),
                 app::forward,
                 (request, problem) -> corsHeaders.answer(request, problem, true));
-        return new RateLimitHandler(vertx, workers, limiter, admitted, refunds, clientAddress, corsHeaders, cache);
+        return new RateLimitHandler(
+                vertx, workers, limiter, admitted, refunds, clientAddress, corsHeaders, spans, cache);
     }
 
     /** Where clients connect. */

@@ -1,7 +1,8 @@
 package io.redtier.sidecar.proxy;
 
+import io.redtier.httprules.request.Requests;
+import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.Forwarding;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -9,7 +10,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.SocketAddress;
 
 /**
  * Proxies WebSockets between clients and the app. What the app sends comes at the pace of its client; the proxy's own
@@ -20,9 +20,9 @@ final class WebSockets {
     private static final String WEBSOCKET = "websocket";
 
     private final HttpClient client;
-    private final SocketAddress app;
+    private final AppAddress app;
 
-    WebSockets(HttpClient client, SocketAddress app) {
+    WebSockets(HttpClient client, AppAddress app) {
         this.client = client;
         this.app = app;
     }
@@ -30,7 +30,7 @@ final class WebSockets {
     /** @param clientRequest the request that opens it */
     void open(HttpServerRequest clientRequest) {
         clientRequest.resume();
-        client.request(new RequestOptions().setServer(app).setURI(Requests.originForm(clientRequest.uri())))
+        app.request(client, new RequestOptions().setURI(Requests.originForm(clientRequest.uri())))
                 .compose(request -> {
                     copyHeaders(request, clientRequest);
                     return request.connect();

@@ -1,8 +1,8 @@
 package io.redtier.sidecar.ratelimit;
 
+import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
-import io.redtier.runtime.RateLimitProblem;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.StartedCheck;
@@ -11,7 +11,7 @@ import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.http.RequestBatcher;
-import io.redtier.sidecar.http.Requests;
+import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -44,6 +44,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private final TicketRefunds refunds;
     private final ClientAddress clientAddress;
     private final CorsHeaders corsHeaders;
+    private final RequestSpans spans;
     private final BatchedHandler next;
     private final RequestBatcher<PendingRequest, Outcome> requestBatcher;
     /** {@link System#nanoTime} when a request was last delayed or rejected. */
@@ -57,6 +58,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             TicketRefunds refunds,
             ClientAddress clientAddress,
             CorsHeaders corsHeaders,
+            RequestSpans spans,
             BatchedHandler next) {
         this.vertx = vertx;
         this.requestBatcher = new RequestBatcher<>(
@@ -66,6 +68,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         this.refunds = refunds;
         this.clientAddress = clientAddress;
         this.corsHeaders = corsHeaders;
+        this.spans = spans;
         this.next = next;
     }
 
@@ -169,6 +172,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         HttpServerResponse response = request.response();
         if (outcome != null) {
             admitted.add(request, outcome.decision());
+            spans.decided(request, outcome.decision());
         }
         if (response.closed()) {
             return;
@@ -180,7 +184,9 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         Decision decision = outcome.decision();
         RateLimitHeaders.ofBothDrafts(decision).forEach(response::putHeader);
         if (!decision.allowed()) {
-            reject(request, RateLimitProblem.of(decision));
+            Problem problem = Problem.of(decision);
+            // A script must be able to read when to retry, and a 401, so that it can renew its token.
+            corsHeaders.answer(request, problem, problem.document().isTemporary() || problem.status() == 401);
             return;
         }
         long millis = decision.delay().toMillis();
@@ -193,19 +199,5 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
                 }
             });
         }
-    }
-
-    private void reject(HttpServerRequest request, RateLimitProblem found) {
-        Problem problem = new Problem(found.name(), found.title(), found.status(), found.detail());
-        // What is closed for good to this client is not pending for on its behalf.
-        boolean mayComeBack = found.retryAfterSeconds() > 0;
-        if (mayComeBack) {
-            problem.with("retryAfterSeconds", found.retryAfterSeconds());
-        }
-        if (!found.limit().isEmpty()) {
-            problem.with("limit", found.limit());
-        }
-        // A script must be able to read a 401, so that it can renew its token.
-        corsHeaders.answer(request, problem, mayComeBack || found.status() == 401);
     }
 }

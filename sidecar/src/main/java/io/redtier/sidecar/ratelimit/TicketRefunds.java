@@ -1,8 +1,8 @@
 package io.redtier.sidecar.ratelimit;
 
+import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.sidecar.http.Forwarding;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.Semaphore;
 

@@ -3,6 +3,8 @@ package io.redtier.sidecar.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.httprules.cache.Credentials;
+import io.redtier.httprules.cache.RequestCacheControl;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure.Mode;

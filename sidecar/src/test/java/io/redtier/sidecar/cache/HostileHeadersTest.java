@@ -2,8 +2,11 @@ package io.redtier.sidecar.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.httprules.cache.CacheAction;
+import io.redtier.httprules.cache.CacheControlParser;
+import io.redtier.httprules.cache.RequestCacheControl;
+import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.limit.PathPattern;
-import io.redtier.sidecar.http.Requests;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
@@ -133,7 +136,7 @@ class HostileHeadersTest {
     void paths(@ForAll("texts") String text) {
         try {
             String path = Requests.path("/" + text);
-            CacheRequest.isAmbiguous("/" + text, path);
+            CacheAction.isAmbiguous("/" + text, path);
             PathPattern.of("/**/a*b*/{x}/**").matches(path);
             PathPattern.of("/" + text).matches(path);
         } catch (IllegalArgumentException e) {
@@ -161,7 +164,7 @@ class HostileHeadersTest {
         // As long as the server lets in.
         String line = "/" + text.substring(0, 30_000);
         String path = Requests.path(line);
-        CacheRequest.isAmbiguous(line, path);
+        CacheAction.isAmbiguous(line, path);
         PathPattern.of("/a/**/b*").matches(path);
     }
 

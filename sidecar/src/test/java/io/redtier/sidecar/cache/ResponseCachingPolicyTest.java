@@ -2,6 +2,10 @@ package io.redtier.sidecar.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.httprules.cache.CacheAction;
+import io.redtier.httprules.cache.CacheControlParser;
+import io.redtier.httprules.cache.Credentials;
+import io.redtier.httprules.cache.RequestCacheControl;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.HttpCaching;
 import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
@@ -208,7 +212,7 @@ public class ResponseCachingPolicyTest {
             /a b          | false
             """)
     void ambiguousPathsAreDetected(String sent, boolean ambiguous) {
-        assertThat(CacheRequest.isAmbiguous(sent, io.redtier.sidecar.http.Requests.path(sent)))
+        assertThat(CacheAction.isAmbiguous(sent, io.redtier.httprules.request.Requests.path(sent)))
                 .isEqualTo(ambiguous);
     }
 

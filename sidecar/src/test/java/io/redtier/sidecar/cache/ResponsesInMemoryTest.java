@@ -2,6 +2,8 @@ package io.redtier.sidecar.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.httprules.cache.Credentials;
+import io.redtier.httprules.cache.RequestCacheControl;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheSteps.Read;

@@ -2,6 +2,8 @@ package io.redtier.sidecar.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.httprules.cache.CredentialHeaders;
+import io.redtier.httprules.cache.Credentials;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.HttpCaching;
 import io.redtier.runtime.document.HttpCaching.CacheMode;

@@ -2,6 +2,8 @@ package io.redtier.sidecar.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.httprules.cache.CacheControlParser;
+import io.redtier.httprules.cache.TargetedDirectives;
 import io.vertx.core.MultiMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -46,7 +46,9 @@ class OriginClientIT {
                 SidecarConfig.AppProtocol.Http1,
                 0,
                 List.of(),
-                Duration.ofSeconds(1)));
+                Duration.ofSeconds(1),
+                "",
+                null));
         sidecar.start();
     }
 

@@ -150,7 +150,7 @@ class SpringWebFluxIT {
     }
 
     /** Beside Tomcat, which Spring Boot would take. Its package is another in Spring Boot 3 than in 4. */
-    private static Class<?> netty() {
+    static Class<?> netty() {
         ClassLoader loader = SpringWebFluxIT.class.getClassLoader();
         String former = "org.springframework.boot.web.embedded.netty.NettyReactiveWebServerFactory";
         return ClassUtils.resolveClassName(

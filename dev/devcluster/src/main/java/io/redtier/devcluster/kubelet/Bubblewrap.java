@@ -115,7 +115,7 @@ final class Bubblewrap {
     }
 
     /** Runs a command inside the container whose main process is {@code pid}. */
-    List<String> exec(long pid, List<String> command) {
+    List<String> exec(long pid, long uid, List<String> command) {
         List<String> line = new ArrayList<>(List.of(
                 nsenter,
                 "--target",
@@ -129,8 +129,11 @@ final class Bubblewrap {
                 "--root",
                 "--wd",
                 "--"));
-        // Who enters a user namespace has all capabilities there, which the container itself was not given.
-        line.addAll(List.of(setpriv, "--bounding-set=-all", "--inh-caps=-all", "--"));
+        // Root keeps all capabilities of a user namespace that it enters, although the container has none. Other users
+        // lose them at exec, and then the setpriv of Debian 13 fails to change the bounding set.
+        if (uid == 0) {
+            line.addAll(List.of(setpriv, "--bounding-set=-all", "--inh-caps=-all", "--"));
+        }
         line.addAll(command);
         return line;
     }

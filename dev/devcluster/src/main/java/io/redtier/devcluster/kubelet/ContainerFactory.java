@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 
 /** Works out what to run for a container of a pod: image, environment, mounts, command, user. */
 final class ContainerFactory {
-    private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final Node node;
     private final PodFiles files;

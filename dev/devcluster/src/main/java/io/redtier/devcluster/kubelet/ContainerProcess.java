@@ -11,6 +11,7 @@ import java.util.function.IntConsumer;
  * A running container: its main process, seen from this machine. Thread-safe.
  *
  * @param main the main process; its process id is this machine's, not the container's
+ * @param uid the user that it runs as in the container
  * @param env its environment, also for what is run beside it
  * @param network the beginning of a command line that enters its network; empty for this machine's
  * @param exit completes with the exit code, 128 + n when signal n ended it
@@ -18,6 +19,7 @@ import java.util.function.IntConsumer;
  */
 record ContainerProcess(
         ProcessHandle main,
+        long uid,
         Map<String, String> env,
         List<String> network,
         CompletableFuture<Integer> exit,

@@ -82,7 +82,8 @@ final class ContainerRuntime implements AutoCloseable {
         // Gone already: the monitor's exit tells the rest, and its handle can't hit a stranger.
         ProcessHandle main = ProcessHandle.of(Long.parseLong(child.group(1))).orElse(monitor.toHandle());
         CompletableFuture<Integer> exit = monitor.onExit().thenApply(Process::exitValue);
-        ContainerProcess process = new ContainerProcess(main, spec.env(), spec.network(), exit, new AtomicBoolean());
+        ContainerProcess process =
+                new ContainerProcess(main, spec.uid(), spec.env(), spec.network(), exit, new AtomicBoolean());
         running.add(process);
         process.whenEnded(code -> running.remove(process));
         spec.memoryLimit().ifPresent(limit -> memory.add(process, limit));
@@ -166,7 +167,7 @@ final class ContainerRuntime implements AutoCloseable {
     private List<String> inside(ContainerProcess container, List<String> command) {
         // The network's namespace is above the container's: from inside, it could not be entered any more.
         List<String> line = new ArrayList<>(container.network());
-        line.addAll(bubblewrap.exec(container.main().pid(), command));
+        line.addAll(bubblewrap.exec(container.main().pid(), container.uid(), command));
         return line;
     }
 

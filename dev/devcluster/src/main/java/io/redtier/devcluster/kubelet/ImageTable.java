@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,11 @@ import java.util.stream.Stream;
 public final class ImageTable {
     private static final String DEFAULT_REGISTRY = "docker.io/";
     private static final String DEFAULT_LIBRARY = "library/";
+
+    /** The environment variable with a directory whose {@code bin} replaces the installed Redis in the built-in image. */
+    static final String REDIS_DIRECTORY = "DEVCLUSTER_REDIS";
+
+    private static final String REDIS_MOUNT = "/opt/redis";
 
     private final List<Image> images;
 
@@ -33,12 +39,23 @@ public final class ImageTable {
      * @throws IllegalArgumentException when a file can't be read or is not an image table; the message names the file
      */
     public static ImageTable load(List<Path> files) {
+        return load(files, System.getenv());
+    }
+
+    static ImageTable load(List<Path> files, Map<String, String> environment) {
         List<Image> images = new ArrayList<>();
         for (Path file : files) {
             images.addAll(read(file));
         }
-        serverImage("redis", "redis-server").ifPresent(images::add);
-        serverImage("valkey/valkey", "valkey-server").ifPresent(images::add);
+        String redis = environment.getOrDefault(REDIS_DIRECTORY, "");
+        if (!redis.isEmpty()) {
+            images.add(redisImage(Path.of(redis).toAbsolutePath().normalize()));
+        } else if (isInstalled("redis-server")) {
+            images.add(serverImage("redis", "redis-server", List.of(), Map.of()));
+        }
+        if (isInstalled("valkey-server")) {
+            images.add(serverImage("valkey/valkey", "valkey-server", List.of(), Map.of()));
+        }
         return new ImageTable(images);
     }
 
@@ -57,13 +74,25 @@ public final class ImageTable {
         }
     }
 
-    /** Acts as the official image's entrypoint: options alone mean the server, anything else is a command. */
-    private static Optional<Image> serverImage(String name, String program) {
-        boolean installed = Stream.of("/usr/bin", "/usr/local/bin", "/usr/sbin")
+    private static boolean isInstalled(String program) {
+        return Stream.of("/usr/bin", "/usr/local/bin", "/usr/sbin")
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-        if (!installed) {
-            return Optional.empty();
+    }
+
+    private static Image redisImage(Path directory) {
+        if (!Files.isExecutable(directory.resolve("bin/redis-server"))) {
+            throw new IllegalArgumentException("%s is %s, which has no executable bin/redis-server; correct or unset it"
+                    .formatted(REDIS_DIRECTORY, directory));
         }
+        return serverImage(
+                "redis",
+                "redis-server",
+                List.of(new Image.Bind(directory, REDIS_MOUNT)),
+                Map.of("PATH", REDIS_MOUNT + "/bin:" + ContainerFactory.PATH));
+    }
+
+    /** Acts as the official image's entrypoint: options alone mean the server, anything else is a command. */
+    private static Image serverImage(String name, String program, List<Image.Bind> binds, Map<String, String> more) {
         String script = """
                 case "${1:-}" in
                   ''|-*) set -- %1$s --bind "$REDTIER_BIND" --protected-mode no "$@" ;;
@@ -71,13 +100,9 @@ public final class ImageTable {
                 esac
                 exec "$@"
                 """.formatted(program);
-        return Optional.of(new Image(
-                name + ":*",
-                List.of(),
-                List.of("/bin/sh", "-c", script, "entrypoint"),
-                List.of(),
-                Map.of("REDTIER_BIND", "${podIP}"),
-                999));
+        Map<String, String> env = new HashMap<>(more);
+        env.put("REDTIER_BIND", "${podIP}");
+        return new Image(name + ":*", binds, List.of("/bin/sh", "-c", script, "entrypoint"), List.of(), env, 999);
     }
 
     /**

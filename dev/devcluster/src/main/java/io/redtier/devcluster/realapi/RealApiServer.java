@@ -61,10 +61,15 @@ public record RealApiServer(String what, Config config, boolean controllers, Aut
 
     /** Whether it is of {@link #WORDING} or later; asks it. */
     public boolean hasSameWording() {
+        return minorVersion() >= WORDING;
+    }
+
+    /** Asks the server for its minor version, such as 34. */
+    public int minorVersion() {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             // Some providers write "30+".
-            return Integer.parseInt(client.getKubernetesVersion().getMinor().replaceAll("\\D", "")) >= WORDING;
+            return Integer.parseInt(client.getKubernetesVersion().getMinor().replaceAll("\\D", ""));
         }
     }
 

@@ -100,6 +100,11 @@ final class Api implements AutoCloseable {
         return server.controllers();
     }
 
+    /** Whether the server's error messages are those of Kubernetes 1.36, as the embedded server's are. */
+    boolean sameWording() {
+        return server.sameWording();
+    }
+
     Answer get(String path) {
         return send("GET", path, null, null);
     }

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ record ApiContractCrdIT(Api api) {
 
     private static final String WIDGETS = "/apis/example.com/v1/namespaces/{ns}/widgets";
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final Pattern INVALID_VALUE = Pattern.compile("(Invalid value: )(\"[^\"]*\"|-?\\d+): ");
 
     @BeforeParameterizedClassInvocation
     static void define(Api api) {
@@ -57,12 +59,18 @@ record ApiContractCrdIT(Api api) {
             return;
         }
         List<String> causes = new ArrayList<>();
-        row.get("causes").forEach(cause -> causes.add(cause.asText()));
+        row.get("causes").forEach(cause -> causes.add(comparable(cause.asText())));
         answer.refused(422, "Invalid");
         assertThat(StreamSupport.stream(answer.node("/details/causes").spliterator(), false)
                         .map(cause -> cause.path("field").asText() + ": "
-                                + cause.path("message").asText()))
+                                + cause.path("message").asText())
+                        .map(this::comparable))
                 .containsExactlyInAnyOrderElementsOf(causes);
+    }
+
+    /** When a rule fails, Kubernetes 1.34 prints the type of the field where 1.36 prints its value. */
+    private String comparable(String cause) {
+        return api.sameWording() ? cause : INVALID_VALUE.matcher(cause).replaceFirst("$1");
     }
 
     @Test
@@ -181,6 +189,34 @@ record ApiContractCrdIT(Api api) {
                 "its kind goes",
                 () -> api.get("/apis/gadgets.example.com/v1/gadgets").code() == 404);
         api.until("the definition goes", () -> api.get(one).code() == 404);
+    }
+
+    @Test
+    void aStableVersionIsPreferredAndAcceptsWritesAlthoughAnotherIsStored() {
+        ObjectNode definition = gadgets("trinkets");
+        ObjectNode stored = (ObjectNode) definition.at("/spec/versions/0");
+        stored.withObject("/schema")
+                .putObject("openAPIV3Schema")
+                .put("type", "object")
+                .put("x-kubernetes-preserve-unknown-fields", true);
+        stored.withObject("/subresources/scale")
+                .put("specReplicasPath", ".spec.replicas")
+                .put("statusReplicasPath", ".status.replicas");
+        ((ArrayNode) definition.at("/spec/versions")).add(stored.deepCopy().put("storage", false));
+        stored.put("name", "v1alpha1");
+        api.define(definition, "/apis/trinkets.example.com/v1/trinkets");
+        String path = "/apis/trinkets.example.com/v1/trinkets/t";
+        String manifest = "{apiVersion: trinkets.example.com/v1, kind: Trinket, metadata: {name: t}, spec: {size: %d}}";
+
+        api.apply(path, "one", manifest.formatted(1)).ok();
+        api.apply(path, "one", manifest.formatted(2)).ok();
+        api.patch(path + "/scale", "application/merge-patch+json", "{spec: {replicas: 3}}")
+                .ok();
+
+        assertThat(api.get(path.replace("v1", "v1alpha1")).node("/spec").toString())
+                .contains("\"size\":2", "\"replicas\":3");
+        assertThat(api.get("/apis/trinkets.example.com").at("/preferredVersion/version"))
+                .isEqualTo("v1");
     }
 
     @Test

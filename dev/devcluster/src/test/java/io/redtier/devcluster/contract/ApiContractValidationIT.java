@@ -26,7 +26,8 @@ record ApiContractValidationIT(Api api) {
         assertThat(capital.at("/details/causes/0/field")).isEqualTo("metadata.name");
         assertThat(api.post("/api/v1/namespaces/{ns}/services", "{metadata: {name: a.b}, spec: {ports: [{port: 80}]}}")
                         .refused(422, "Invalid"))
-                .contains("metadata.name: Invalid value: \"a.b\": must not contain dots");
+                .contains("metadata.name: Invalid value: \"a.b\": "
+                        + (api.sameWording() ? "must not contain dots" : "a DNS-1035 label must consist of"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.redtier.devcluster.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
@@ -128,7 +129,11 @@ record ApiContractWatchIT(Api api) {
         make("initial", "t: initial");
         try (ApiWatch watch = api.watch(MAPS + "?labelSelector=t%3Dinitial&sendInitialEvents=true"
                 + "&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true")) {
-            assertThat(watch.nextOfAnyType().path("type").asText()).isEqualTo("ADDED");
+            JsonNode first = watch.nextOfAnyType();
+            assumeFalse(
+                    first.at("/object/message").asText().contains("RequestWatchProgress"),
+                    "the real API server's etcd is too old for initial events; use etcd 3.5.13 or later");
+            assertThat(first.path("type").asText()).as(first::toString).isEqualTo("ADDED");
             JsonNode bookmark = watch.nextOfAnyType();
             assertThat(bookmark.path("type").asText()).isEqualTo("BOOKMARK");
             assertThat(bookmark.at("/object/kind").asText()).isEqualTo("ConfigMap");

@@ -77,6 +77,12 @@ class ApiContractWebhookIT {
         created("a patch is seen", "injected");
         assertThat(lastRequest).contains("\"operation\":\"CREATE\"", "\"resource\":\"configmaps\"");
 
+        String applied =
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: applied, labels: {webhook: 'on'}}, data: {a: b}}";
+        assertThat(api.apply(MAPS + "/applied", "helm", applied).at("/data/injected"))
+                .as("created by server-side apply")
+                .isEqualTo("yes");
+
         api.post(MAPS, "{metadata: {name: other}, data: {a: b}}").ok();
         assertThat(api.get(MAPS + "/other").node("/data/injected").isMissingNode())
                 .as("another label")

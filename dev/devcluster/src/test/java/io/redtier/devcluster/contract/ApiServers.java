@@ -16,13 +16,16 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 /** The API servers that the contract is held against: one of each sort for all classes of a run. */
 final class ApiServers implements ArgumentsProvider {
 
+    private static final int OLDEST_MINOR_VERSION = 34;
+
     static final String TOO_EARLY =
-            "the contract has the words of Kubernetes 1." + RealApiServer.WORDING + ", and the real server is earlier";
+            "the contract tests need Kubernetes 1." + OLDEST_MINOR_VERSION + " or later, and the real server is older";
 
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ApiServers.class);
 
     /** A server of the run, closed at its end. */
-    record Server(String name, Config config, boolean controllers, AutoCloseable lifetime) implements AutoCloseable {
+    record Server(String name, Config config, boolean controllers, boolean sameWording, AutoCloseable lifetime)
+            implements AutoCloseable {
         @Override
         public void close() throws Exception {
             lifetime.close();
@@ -31,14 +34,14 @@ final class ApiServers implements ArgumentsProvider {
         private static Server embedded() {
             EmbeddedCluster cluster = EmbeddedCluster.builder().nodes(false).start();
             Config config = Config.fromKubeconfig(new File(cluster.kubeconfig().toString()));
-            return new Server("embedded", config, true, cluster);
+            return new Server("embedded", config, true, true, cluster);
         }
     }
 
     /**
      * The real server, or none, which is said once; or why the one that is given does not start.
      *
-     * @param earlier whether it is of a version that refuses things in other words than the contract has
+     * @param earlier whether its version is too old for the contract
      */
     record Real(Optional<Server> server, boolean earlier, RuntimeException failure) implements AutoCloseable {
         private static Real find() {
@@ -48,7 +51,8 @@ final class ApiServers implements ArgumentsProvider {
             } catch (IllegalArgumentException | IllegalStateException e) {
                 return new Real(Optional.empty(), false, e);
             }
-            boolean earlier = given.filter(real -> !real.hasSameWording()).isPresent();
+            boolean earlier = given.filter(real -> real.minorVersion() < OLDEST_MINOR_VERSION)
+                    .isPresent();
             System.out.println(given.map(real -> earlier
                             ? "API contract: not held against " + real.what() + ", which is too early"
                             : "API contract: held against " + (realOnly() ? "" : "the embedded server and ")
@@ -56,7 +60,8 @@ final class ApiServers implements ArgumentsProvider {
                     .orElseGet(() -> "API contract: held against the embedded server only; for a real one too, "
                             + RealApiServer.howToGive()));
             return new Real(
-                    given.map(real -> new Server("real " + real.what(), real.config(), real.controllers(), real)),
+                    given.map(real -> new Server(
+                            "real " + real.what(), real.config(), real.controllers(), real.hasSameWording(), real)),
                     earlier,
                     null);
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,20 @@ class ImageTableTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("gone.json")
                 .hasMessageContaining("cannot be read");
+    }
+
+    @Test
+    void theBuiltInRedisImageRunsTheServerThatTheEnvironmentNames() throws IOException {
+        Map<String, String> environment = Map.of(ImageTable.REDIS_DIRECTORY, folder.toString());
+        assertThatThrownBy(() -> ImageTable.load(List.of(), environment))
+                .hasMessageContaining("DEVCLUSTER_REDIS is " + folder + ", which has no executable bin/redis-server");
+        Files.createSymbolicLink(
+                Files.createDirectory(folder.resolve("bin")).resolve("redis-server"), Path.of("/bin/sh"));
+
+        Image image = ImageTable.load(List.of(), environment).find("redis:7.0").orElseThrow();
+
+        assertThat(image.binds()).containsExactly(new Image.Bind(folder, "/opt/redis"));
+        assertThat(image.env().get("PATH")).startsWith("/opt/redis/bin:");
     }
 
     private ImageTable table(String json) throws IOException {

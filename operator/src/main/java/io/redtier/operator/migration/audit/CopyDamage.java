@@ -1,6 +1,7 @@
 package io.redtier.operator.migration.audit;
 
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.crds.conditions.MigrationConditions.CopyIntact;
+import io.redtier.crds.conditions.StatusCondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,8 +19,6 @@ import java.util.function.Predicate;
  * @param nodes by pod; a node whose counters have always been 0 has no entry
  */
 public record CopyDamage(Map<String, NodeDamage> nodes) {
-
-    public static final String TYPE = "CopyIntact";
 
     /**
      * The Redis pods of the copy.
@@ -76,8 +75,7 @@ public record CopyDamage(Map<String, NodeDamage> nodes) {
         List<String> skipped = pods(topology, NodeDamage::skipped);
         List<String> evicted = pods(topology, NodeDamage::evicted);
         if (skipped.isEmpty() && evicted.isEmpty()) {
-            return StatusCondition.isTrue(
-                    TYPE, "NoErrors", "the Redis nodes have applied every command that they received");
+            return CopyIntact.NO_ERRORS.with("the Redis nodes have applied every command that they received");
         }
         List<String> losses = new ArrayList<>();
         List<String> remedies = new ArrayList<>();
@@ -89,11 +87,8 @@ public record CopyDamage(Map<String, NodeDamage> nodes) {
             losses.add("keys that " + String.join(", ", evicted) + " evicted");
             remedies.add("remove replica-ignore-maxmemory from spec.config");
         }
-        return StatusCondition.isFalse(
-                TYPE,
-                "CopyDiverged",
-                "the copy lacks " + String.join(", and ", losses) + ". First " + String.join(" and ", remedies)
-                        + ", then recreate the RedisCluster without its volumes");
+        return CopyIntact.COPY_DIVERGED.with("the copy lacks " + String.join(", and ", losses) + ". First "
+                + String.join(" and ", remedies) + ", then recreate the RedisCluster without its volumes");
     }
 
     private List<String> pods(Topology topology, Predicate<NodeDamage> damaged) {

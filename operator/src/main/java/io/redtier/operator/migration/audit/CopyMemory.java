@@ -1,6 +1,7 @@
 package io.redtier.operator.migration.audit;
 
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.crds.conditions.MigrationConditions.CopyFits;
+import io.redtier.crds.conditions.StatusCondition;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -8,9 +9,6 @@ import java.util.Optional;
 
 /** Compares the memory that a copy uses with its limits. A replica ignores {@code maxmemory} until its promotion. Pure. */
 public final class CopyMemory {
-
-    public static final String TYPE = "CopyFits";
-    private static final String TOO_LARGE = "CopyTooLarge";
 
     /** Leaves room for the buffers of the clients that connect after the promotion, which would cause evictions. */
     private static final double OF_MAXMEMORY_WITH_EVICTION = 0.98;
@@ -32,18 +30,17 @@ public final class CopyMemory {
     public static StatusCondition condition(Collection<NodeReading> nodes, List<Container> containers) {
         Optional<String> problem = nodes.stream()
                 .filter(CopyMemory::exceedsMaxMemory)
-                .max(Comparator.comparingLong(NodeReading::countedBytes))
+                .max(Comparator.comparingLong(node -> node.memory().countedBytes()))
                 .map(CopyMemory::aboveMaxMemory)
                 .or(() -> containers.stream()
                         .flatMap(container -> aboveLimit(container, nodes).stream())
                         .findFirst());
         if (problem.isPresent()) {
-            return StatusCondition.isFalse(TYPE, TOO_LARGE, problem.get());
+            return CopyFits.COPY_TOO_LARGE.with(problem.get());
         }
         return nodes.isEmpty()
-                ? StatusCondition.isUnknown(TYPE, "WaitingForPods", "no Redis node reports the memory of the copy")
-                : StatusCondition.isTrue(
-                        TYPE, "EnoughMemory", "the copy fits into maxmemory and the memory limit of each Redis node");
+                ? CopyFits.WAITING_FOR_PODS.with("no Redis node reports the memory of the copy")
+                : CopyFits.ENOUGH_MEMORY.with("the copy fits into maxmemory and the memory limit of each Redis node");
     }
 
     private static boolean exceedsMaxMemory(NodeReading node) {
@@ -53,15 +50,15 @@ public final class CopyMemory {
 
     private static long needed(NodeReading node) {
         return node.settings().evicts()
-                ? (long) (node.countedBytes() / OF_MAXMEMORY_WITH_EVICTION)
-                : node.countedBytes();
+                ? (long) (node.memory().countedBytes() / OF_MAXMEMORY_WITH_EVICTION)
+                : node.memory().countedBytes();
     }
 
     private static String aboveMaxMemory(NodeReading node) {
         return "the copy on " + node.pod() + " needs " + roundedUp(needed(node)) + ", but maxmemory is "
                 + node.settings().number(ServerSettings.MAXMEMORY) / MEBIBYTE + "Mi, so Redis "
                 + (node.settings().evicts() ? "evicts keys" : "rejects writes") + " after the promotion."
-                + " Raise spec.memory, and see the condition " + SettingsComparison.TYPE;
+                + " Raise spec.memory, and see the condition SettingsMatch";
     }
 
     /** An earlier OOM kill no longer matters once the node holds the copy again. */
@@ -74,8 +71,10 @@ public final class CopyMemory {
             return Optional.of(
                     "Redis in " + container.pod() + " was OOM-killed and has not loaded the copy since" + remedy);
         }
-        return node.filter(one -> container.limit() > 0 && one.processBytes() > container.limit() * OF_CONTAINER_LIMIT)
-                .map(one -> "Redis in " + one.pod() + " uses " + roundedUp(one.processBytes())
+        return node.filter(one ->
+                        container.limit() > 0 && one.memory().processBytes() > container.limit() * OF_CONTAINER_LIMIT)
+                .map(one -> "Redis in " + one.pod() + " uses "
+                        + roundedUp(one.memory().processBytes())
                         + " of its memory limit of " + container.limit() / MEBIBYTE + "Mi, and can be OOM-killed"
                         + remedy);
     }

@@ -9,8 +9,6 @@ import java.util.Optional;
  * @param errors how many replicated commands have failed in this process
  * @param evictions how many keys this process has evicted
  * @param blank whether the node has neither keys nor a replication offset
- * @param countedBytes the memory that Redis compares with {@code maxmemory}
- * @param processBytes the memory that counts against the container's limit
  */
 public record NodeReading(
         String pod,
@@ -19,9 +17,16 @@ public record NodeReading(
         long errors,
         long evictions,
         boolean blank,
-        long countedBytes,
-        long processBytes,
+        Memory memory,
         ServerSettings settings) {
+
+    /**
+     * The memory usage of a Redis node.
+     *
+     * @param countedBytes the memory that Redis compares with {@code maxmemory}
+     * @param processBytes the memory that counts against the container's limit
+     */
+    public record Memory(long countedBytes, long processBytes) {}
 
     /**
      * The replication link of a Redis node.

@@ -2,8 +2,9 @@ package io.redtier.operator.migration.audit;
 
 import static java.util.stream.Collectors.joining;
 
+import io.redtier.crds.conditions.MigrationConditions.SettingsMatch;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.migration.audit.SettingDifference.Effect;
-import io.redtier.operator.status.StatusCondition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,9 +12,6 @@ import java.util.Optional;
 
 /** Compares the settings of a RedisCluster with those of its source. Pure; immutable. */
 public final class SettingsComparison {
-
-    public static final String TYPE = "SettingsMatch";
-    public static final String NEEDS_APPROVAL = "SettingsNeedApproval";
 
     private final List<SettingDifference> differences;
     private final List<String> hidden;
@@ -69,15 +67,13 @@ public final class SettingsComparison {
         }
         if (pendingApproval.isPresent()) {
             sentences.add("To accept the weaker settings: " + pendingApproval.get());
-            return StatusCondition.isFalse(TYPE, NEEDS_APPROVAL, String.join(". ", sentences));
+            return SettingsMatch.SETTINGS_NEED_APPROVAL.with(String.join(". ", sentences));
         }
         String message = String.join(". ", sentences);
         if (!differences.isEmpty()) {
-            return StatusCondition.isFalse(TYPE, "SettingsDiffer", message);
+            return SettingsMatch.SETTINGS_DIFFER.with(message);
         }
-        return hidden.isEmpty()
-                ? StatusCondition.isTrue(TYPE, "NoDifference", message)
-                : StatusCondition.isUnknown(TYPE, "NotCompared", message);
+        return hidden.isEmpty() ? SettingsMatch.NO_DIFFERENCE.with(message) : SettingsMatch.NOT_COMPARED.with(message);
     }
 
     private String summary() {

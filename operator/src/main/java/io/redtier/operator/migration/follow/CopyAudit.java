@@ -6,6 +6,9 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.crds.conditions.MigrationConditions.SettingsMatch;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.migration.PromotionGate;
@@ -17,8 +20,6 @@ import io.redtier.operator.migration.audit.SettingsComparison;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Comparator;
@@ -80,7 +81,7 @@ final class CopyAudit implements PromotionGate {
     public List<StatusCondition> blockers() {
         return Stream.concat(
                         ofData().filter(condition -> condition.truth() == Truth.FALSE),
-                        ofSettings().filter(condition -> condition.reason().equals(SettingsComparison.NEEDS_APPROVAL)))
+                        ofSettings().filter(condition -> condition.is(SettingsMatch.SETTINGS_NEED_APPROVAL)))
                 .toList();
     }
 
@@ -93,11 +94,8 @@ final class CopyAudit implements PromotionGate {
     /** Returns the condition {@code Following} without the claim that a diverged copy is complete. */
     StatusCondition qualify(StatusCondition following) {
         return following.truth() == Truth.TRUE && damage.condition(topology).truth() == Truth.FALSE
-                ? StatusCondition.isTrue(
-                        following.type(),
-                        following.reason(),
-                        "the copy receives the writes of the source, but lacks data; see the condition "
-                                + CopyDamage.TYPE)
+                ? following.withMessage(
+                        "the copy receives the writes of the source, but lacks data; see the condition CopyIntact")
                 : following;
     }
 
@@ -133,7 +131,7 @@ final class CopyAudit implements PromotionGate {
         ApprovalRequest request = request(weaknesses);
         return approvedSettings.containsAll(approvalIds(weaknesses)) || request.isTaken(ClusterSpec.approved(cluster))
                 ? Optional.empty()
-                : Optional.of(CopyProgress.approval(cluster, request.id()));
+                : Optional.of(ClusterSpec.approvalCommand(cluster, request.id()));
     }
 
     /** Each weakness is stored separately, so that fixing one of them does not withdraw the approval of the others. */

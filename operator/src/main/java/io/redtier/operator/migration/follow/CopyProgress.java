@@ -1,16 +1,13 @@
 package io.redtier.operator.migration.follow;
 
-import static io.redtier.operator.migration.follow.FollowReport.FOLLOWING;
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.NodeView;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.relay.api.RelayStatus;
 import io.redtier.relay.api.RelayStatus.LinkStatus;
 import io.redtier.relay.api.RelayStatus.Problem;
@@ -39,12 +36,12 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
         status.setEstimatedSecondsRemaining(null);
         status.setLagBytes(null);
         setLagSeconds(status, now);
-        if (before.getBytesCopied() == null && cause.reason().equals(Relays.UNAVAILABLE)) {
+        if (before.getBytesCopied() == null && cause.reason() == SourceFollowing.RELAY_UNAVAILABLE) {
             status.setPhase(SourcePhase.Copying);
-            return new CopyProgress(status, isFalse(FOLLOWING, "RelayStarting", cause.getMessage()));
+            return new CopyProgress(status, SourceFollowing.RELAY_STARTING.with(cause.getMessage()));
         }
         status.setPhase(SourcePhase.Interrupted);
-        return new CopyProgress(status, cause.as(FOLLOWING));
+        return new CopyProgress(status, cause.reason().with(cause.getMessage()));
     }
 
     /** @param followers see {@link io.redtier.operator.rediscluster.plan.SourceCopy#followers} */
@@ -83,7 +80,11 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
         if (problem.isPresent()) {
             status.setPhase(SourcePhase.Interrupted);
             return new CopyProgress(
-                    status, isFalse(FOLLOWING, problem.get().reason().name(), message(problem.get(), cluster)));
+                    status,
+                    SourceFollowing.TYPE
+                            .reason(problem.get().reason().name())
+                            .orElseThrow()
+                            .with(message(problem.get(), cluster)));
         }
         if (streaming
                 && followers.size() == shards.size()
@@ -92,20 +93,18 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
             status.setCopiedAt(Objects.requireNonNullElse(before.getCopiedAt(), seconds(now)));
             return new CopyProgress(
                     isFresh(before, status, now) ? before : status,
-                    isTrue(FOLLOWING, "Replicating", "the copy is complete and receives every write of the source"));
+                    SourceFollowing.REPLICATING.with("the copy is complete and receives every write of the source"));
         }
         if (transferring || streaming || before.getCopiedAt() == null) {
             status.setPhase(SourcePhase.Copying);
             status.setEstimatedSecondsRemaining(links.size() == shards.size() ? estimate(links) : null);
             return new CopyProgress(
-                    status, isFalse(FOLLOWING, "Copying", "the Redis nodes are copying the source; see status.source"));
+                    status, SourceFollowing.COPYING.with("the Redis nodes are copying the source; see status.source"));
         }
         status.setPhase(SourcePhase.Interrupted);
         return new CopyProgress(
                 status,
-                isFalse(
-                        FOLLOWING,
-                        "NodesDisconnected",
+                SourceFollowing.NODES_DISCONNECTED.with(
                         "no Redis node is connected to the relay; if this persists, see the condition TopologyHealthy"
                                 + " and the logs of the Redis pods"));
     }
@@ -144,13 +143,8 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
     private static String message(Problem problem, RedisCluster cluster) {
         return problem.approval() == null
                 ? problem.message()
-                : problem.message() + ". To replace the copy: " + approval(cluster, problem.approval());
-    }
-
-    /** Returns the command that approves a request. */
-    static String approval(RedisCluster cluster, String id) {
-        return "kubectl annotate rdc " + cluster.getMetadata().getName() + " -n "
-                + cluster.getMetadata().getNamespace() + " --overwrite " + ClusterSpec.APPROVE + "=" + id;
+                : problem.message() + ". To replace the copy: "
+                        + ClusterSpec.approvalCommand(cluster, problem.approval());
     }
 
     static String seconds(Instant time) {

@@ -1,13 +1,12 @@
 package io.redtier.operator.migration.follow;
 
-import static io.redtier.operator.migration.follow.FollowReport.COMPATIBLE;
-import static io.redtier.operator.migration.follow.FollowReport.FOLLOWING;
-import static io.redtier.operator.status.StatusCondition.isFalse;
-
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -26,9 +25,9 @@ import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.SourceCopy;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.relay.api.RelayConfig;
 import io.redtier.relay.api.RelayStatus;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /** Takes a RedisCluster with {@code spec.source} from the checks through the copy to its promotion. Thread-safe. */
+@Singleton
 public final class FollowStep {
 
     private static final Logger LOG = Logger.getLogger(FollowStep.class);
@@ -164,7 +164,7 @@ public final class FollowStep {
                 if (isStarted()) {
                     report(CopyProgress.unknown(records.get().applyTo(status), e, clock.instant()));
                 } else {
-                    compatible = Optional.of(e.as(COMPATIBLE));
+                    compatible = Optional.of(SourceCompatible.TYPE.because(e.reason(), e.getMessage()));
                     notStarted();
                 }
             }
@@ -224,8 +224,8 @@ public final class FollowStep {
         private void observeOnly() {
             RelayConfig config = relays.config(cluster, context)
                     .filter(any -> records.get().has(SourceRecord.RELAY_ADDRESS))
-                    .orElseThrow(
-                            () -> new FollowException("Paused", "spec.paused is set; remove it to copy the source"));
+                    .orElseThrow(() -> new FollowException(
+                            SourceFollowing.PAUSED, "spec.paused is set; remove it to copy the source"));
             report(CopyProgress.of(cluster, status, query(config), copy.followers(), clock.instant()));
         }
 
@@ -242,8 +242,8 @@ public final class FollowStep {
             }
             if (Boolean.TRUE.equals(cluster.getSpec().getSource().getDryRun())) {
                 status.setPhase(SourcePhase.Checked);
-                following = isFalse(
-                        FOLLOWING, "DryRun", "the source passed the checks; remove spec.source.dryRun to copy it");
+                following = SourceFollowing.DRY_RUN.with(
+                        "the source passed the checks; remove spec.source.dryRun to copy it");
                 return false;
             }
             SourceRecord record = records.get()
@@ -255,8 +255,8 @@ public final class FollowStep {
 
         private void notStarted() {
             status.setPhase(SourcePhase.Checking);
-            following = isFalse(
-                    FOLLOWING, "Checking", "the copy starts when the checks pass; see the condition " + COMPATIBLE);
+            following = SourceFollowing.CHECKING.with(
+                    "the copy starts when the checks pass; see the condition SourceCompatible");
         }
 
         private void relay(Optional<SourceCheck> check) {

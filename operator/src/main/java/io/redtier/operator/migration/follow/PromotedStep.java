@@ -1,6 +1,7 @@
 package io.redtier.operator.migration.follow;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourceStatus;
@@ -10,7 +11,6 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,8 @@
 package io.redtier.operator.migration.follow;
 
-import static io.redtier.operator.migration.follow.FollowReport.PROMOTED;
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
+import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -17,8 +16,6 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SourceCopy;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +26,10 @@ import org.jboss.logging.Logger;
 final class PromotionStep {
 
     private static final Logger LOG = Logger.getLogger(PromotionStep.class);
+
+    private static final String UNOBSERVED = "promoted while the operator was interrupted; the copy had every write,"
+            + " but Redis pods without an append-only file lose writes if they restarted meanwhile."
+            + " Check their restarts before you retire the source";
 
     private final Migration migration;
     private final PlanExecution execution;
@@ -78,9 +79,7 @@ final class PromotionStep {
             return Outcome.of(cancel(cluster, external, records));
         }
         if (!records.get().has(SourceRecord.COPIED_AT)) {
-            return Outcome.of(Optional.of(isFalse(
-                    PROMOTED,
-                    "CopyIncomplete",
+            return Outcome.of(Optional.of(Promoted.COPY_INCOMPLETE.with(
                     "the promotion waits until the first copy is complete; see the conditions SourceCompatible and"
                             + " Following")));
         }
@@ -88,9 +87,7 @@ final class PromotionStep {
                 && !copy.followers().isEmpty()
                 && copy.followers().stream()
                         .allMatch(node -> node.isBlank() && !node.data().linkUp())) {
-            return Outcome.of(Optional.of(isFalse(
-                    PROMOTED,
-                    "CopyLost",
+            return Outcome.of(Optional.of(Promoted.COPY_LOST.with(
                     "the copy was lost when its Redis pods restarted, so there is no data to promote; bring the source"
                             + " back, or restore a backup into a new RedisCluster")));
         }
@@ -158,22 +155,21 @@ final class PromotionStep {
     /** Returns the condition {@code Promoted} of a RedisCluster whose promotion is recorded. */
     static StatusCondition result(SourceRecord record) {
         if (!record.has(SourceRecord.COMPLETED_AT)) {
-            return isFalse(
-                    PROMOTED, "Promoting", "the promotion is decided, and the Redis nodes are becoming writable");
+            return Promoted.PROMOTING.with("the promotion is decided, and the Redis nodes are becoming writable");
         }
         // The result is missing if the operator stopped right after the promotion.
         boolean forced = record.get(SourceRecord.PROMOTION).equals(Optional.of(Promotion.Force.name()));
-        return isTrue(
-                PROMOTED,
-                record.get(SourceRecord.RESULT_REASON).orElse(forced ? "Forced" : "CutOverComplete"),
-                record.get(SourceRecord.RESULT_MESSAGE)
+        return record.get(SourceRecord.RESULT_REASON)
+                .flatMap(Promoted.TYPE::reason)
+                .orElse(forced ? Promoted.FORCED : Promoted.CUT_OVER_COMPLETE)
+                .with(record.get(SourceRecord.RESULT_MESSAGE)
                         .orElse(
                                 forced
                                         ? "promoted by force; writes after status.source.lastInSyncAt may be lost"
                                                 + record.get(SourceRecord.RISKS)
                                                         .map(risks -> "; " + risks)
                                                         .orElse("")
-                                        : "promoted with every write of the source"));
+                                        : UNOBSERVED));
     }
 
     private String now() {

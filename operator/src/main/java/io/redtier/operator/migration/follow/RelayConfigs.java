@@ -1,5 +1,6 @@
 package io.redtier.operator.migration.follow;
 
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisSpec;
@@ -31,7 +32,7 @@ final class RelayConfigs {
     static Source source(ExternalRedis external, ExternalAccess access) {
         if (!access.problems().isEmpty()) {
             throw new FollowException(
-                    "SecretMissing",
+                    SourceFollowing.SECRET_MISSING,
                     "ExternalRedis " + external.getMetadata().getName() + ", "
                             + access.problems().get(0));
         }

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,7 +13,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -22,8 +20,11 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.PodParts;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.image.ImageSettings;
@@ -32,14 +33,12 @@ import io.redtier.operator.mesh.MeshSettings;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
-import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
+import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import io.redtier.relay.api.RelayConfig;
 import io.redtier.runtime.document.AddressRule;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,9 +62,7 @@ final class RelayObjects {
     private RelayObjects() {}
 
     static ObjectMeta metadata(RedisCluster cluster, String name) {
-        ObjectMeta metadata = OwnedMetadata.of(cluster, name, COMPONENT);
-        metadata.setOwnerReferences(List.of(OwnedMetadata.owner(cluster)));
-        return metadata;
+        return OwnedMetadata.withOwner(cluster, name, COMPONENT);
     }
 
     static boolean isOwned(HasMetadata object, RedisCluster cluster) {
@@ -75,7 +72,7 @@ final class RelayObjects {
     static void requireOwned(HasMetadata object, RedisCluster cluster) {
         if (!isOwned(object, cluster)) {
             throw new FollowException(
-                    BlockingErrors.NAME_TAKEN,
+                    SourceFollowing.NAME_TAKEN,
                     object.getKind() + " " + object.getMetadata().getName() + " does not belong to this RedisCluster;"
                             + " delete or rename that object, or create the RedisCluster under another name");
         }
@@ -85,9 +82,7 @@ final class RelayObjects {
         return new SecretBuilder()
                 .withMetadata(metadata(cluster, ClusterNames.relay(cluster)))
                 .withType("Opaque")
-                .addToData(
-                        CONFIG_FILE,
-                        Base64.getEncoder().encodeToString(config.toJson().getBytes(StandardCharsets.UTF_8)))
+                .addToData(CONFIG_FILE, SecretData.encode(config.toJson()))
                 .build();
     }
 
@@ -150,9 +145,9 @@ final class RelayObjects {
         Map<String, String> labels = new TreeMap<>(selector(cluster));
         labels.put("app.kubernetes.io/name", "redtier");
         labels.put("app.kubernetes.io/component", COMPONENT);
-        List<Volume> volumes = new ArrayList<>(List.of(volume(COMPONENT, ClusterNames.relay(cluster))));
+        List<Volume> volumes = new ArrayList<>(List.of(PodParts.secretVolume(COMPONENT, ClusterNames.relay(cluster))));
         if (tls) {
-            volumes.add(volume("tls", ClusterNames.certificateSecret(cluster)));
+            volumes.add(PodParts.secretVolume("tls", ClusterNames.certificateSecret(cluster)));
         }
         Deployment deployment = new DeploymentBuilder()
                 .withMetadata(metadata(cluster, ClusterNames.relay(cluster)))
@@ -167,9 +162,7 @@ final class RelayObjects {
                 .withNewTemplate()
                 .withMetadata(MeshMembership.podMetadata(labels, cluster))
                 .withNewSpecLike(PodSpecs.pod(cluster))
-                .withImagePullSecrets(settings.imagePullSecrets().orElse(List.of()).stream()
-                        .map(LocalObjectReference::new)
-                        .toList())
+                .withImagePullSecrets(SidecarImage.pullSecrets(settings))
                 .withContainers(container(cluster, tls, settings))
                 .withVolumes(volumes)
                 .endSpec()
@@ -182,38 +175,19 @@ final class RelayObjects {
     }
 
     private static Container container(RedisCluster cluster, boolean tls, ImageSettings settings) {
-        ContainerBuilder container = SidecarImage.container(COMPONENT, settings)
-                .withArgs(COMPONENT)
+        ContainerBuilder container = SidecarImage.server(
+                        COMPONENT, PodParts.port(COMPONENT, Following.relayPort(0)), settings)
                 .withEnv(
                         new EnvVar(RelayConfig.VARIABLE, CONFIG_DIRECTORY + "/" + CONFIG_FILE, null),
                         new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null))
-                .addNewPort()
-                .withName(COMPONENT)
-                .withContainerPort(Following.relayPort(0))
-                .withProtocol("TCP")
-                .endPort()
-                .withNewReadinessProbe()
-                .withNewTcpSocket()
-                .withNewPort(COMPONENT)
-                .endTcpSocket()
-                .withPeriodSeconds(5)
-                .endReadinessProbe()
-                .withVolumeMounts(PodSpecs.mount(COMPONENT, CONFIG_DIRECTORY, true));
+                .withVolumeMounts(PodParts.mount(COMPONENT, CONFIG_DIRECTORY, true));
         if (tls) {
-            container.addToVolumeMounts(PodSpecs.mount("tls", CERTIFICATE_DIRECTORY, true));
+            container.addToVolumeMounts(PodParts.mount("tls", CERTIFICATE_DIRECTORY, true));
+            container.addAllToEnv(TlsPolicy.jvmEnvironment(cluster));
         }
         settings.egress().ifPresent(rule -> container.addToEnv(new EnvVar(AddressRule.VARIABLE, rule, null)));
         ResourceRequirements given = cluster.getSpec().getSource().getResources();
         return (given == null ? container : container.withResources(given)).build();
-    }
-
-    private static Volume volume(String name, String secret) {
-        return new VolumeBuilder()
-                .withName(name)
-                .withNewSecret()
-                .withSecretName(secret)
-                .endSecret()
-                .build();
     }
 
     private static Stream<Integer> ports(int shards) {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.RandomPassword;
@@ -19,7 +20,6 @@ import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
-import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.status.ServerRefusal;
 import io.redtier.relay.api.RelayClient;
 import io.redtier.relay.api.RelayConfig;
@@ -35,8 +35,6 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** Applies and removes the relay of each RedisCluster, and queries it. Thread-safe. */
 final class Relays {
-
-    static final String UNAVAILABLE = "RelayUnavailable";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final List<Class<? extends HasMetadata>> KINDS =
@@ -121,7 +119,7 @@ final class Relays {
             return status;
         } catch (IOException e) {
             throw new FollowException(
-                    UNAVAILABLE,
+                    SourceFollowing.RELAY_UNAVAILABLE,
                     cached(Deployment.class, ClusterNames.relay(cluster), cluster, context)
                             .flatMap(FailedCreates::of)
                             .map(why -> "the relay's pod cannot be created: " + why)
@@ -177,7 +175,7 @@ final class Relays {
                 throw e;
             }
             throw new FollowException(
-                    BlockingErrors.APPLY_REFUSED, "the relay cannot be created: " + ServerRefusal.advice(e));
+                    SourceFollowing.APPLY_REFUSED, "the relay cannot be created: " + ServerRefusal.advice(e));
         }
     }
 

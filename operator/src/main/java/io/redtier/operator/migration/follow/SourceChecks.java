@@ -1,10 +1,9 @@
 package io.redtier.operator.migration.follow;
 
-import static io.redtier.operator.migration.follow.FollowReport.COMPATIBLE;
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isUnknown;
-
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.UseConsent;
@@ -17,7 +16,6 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +25,6 @@ import java.util.stream.Collectors;
 
 /** Decides whether a copy may start, without querying the source in every reconciliation. Thread-safe. */
 final class SourceChecks {
-
-    static final String NOT_ALLOWED = "SourceNotAllowed";
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
     private static final Duration AFTER_SUCCESS = Duration.ofSeconds(30);
@@ -59,18 +55,18 @@ final class SourceChecks {
                 .get();
         if (external == null) {
             throw new FollowException(
-                    "SourceMissing",
+                    SourceFollowing.SOURCE_MISSING,
                     "spec.source.externalRedis: there is no ExternalRedis " + name + " in namespace " + namespace
                             + "; create it with the label " + UseConsent.LABEL + "=" + UseConsent.ALLOWED);
         }
         if (!UseConsent.isGiven(external)) {
             throw new FollowException(
-                    NOT_ALLOWED,
+                    SourceFollowing.SOURCE_NOT_ALLOWED,
                     "a copy reads all keys of the ExternalRedis, so it needs the opt-in label: "
                             + UseConsent.command("externalredis", name, namespace));
         }
         ManagedServers.denial(external).ifPresent(why -> {
-            throw new FollowException(NOT_ALLOWED, "ExternalRedis " + name + ": " + why);
+            throw new FollowException(SourceFollowing.SOURCE_NOT_ALLOWED, "ExternalRedis " + name + ": " + why);
         });
         return external;
     }
@@ -100,9 +96,7 @@ final class SourceChecks {
      */
     static Optional<StatusCondition> targetProblem(RedisCluster cluster, List<NodeView> nodes, boolean outdated) {
         if (outdated || nodes.isEmpty() || !nodes.stream().allMatch(NodeView::isUp)) {
-            return Optional.of(isUnknown(
-                    COMPATIBLE,
-                    "WaitingForPods",
+            return Optional.of(SourceCompatible.WAITING_FOR_PODS.with(
                     "waiting for all Redis pods of this RedisCluster to run; see the condition ConfigurationApplied"));
         }
         String holders = nodes.stream()
@@ -114,10 +108,8 @@ final class SourceChecks {
         if (holders.isEmpty() || erase.isTaken(ClusterSpec.approved(cluster))) {
             return Optional.empty();
         }
-        return Optional.of(isFalse(
-                COMPATIBLE,
-                "TargetNotEmpty",
+        return Optional.of(SourceCompatible.TARGET_NOT_EMPTY.with(
                 "the copy would erase the keys on " + holders + ". To keep them, delete the RedisCluster and create it"
-                        + " without spec.source. To erase them: " + CopyProgress.approval(cluster, erase.id())));
+                        + " without spec.source. To erase them: " + ClusterSpec.approvalCommand(cluster, erase.id())));
     }
 }

@@ -4,13 +4,11 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.conditions.MigrationConditions.CopyIntact;
+import io.redtier.crds.conditions.MigrationConditions.SourceFenced;
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
-import io.redtier.operator.migration.Migration;
-import io.redtier.operator.migration.audit.CopyDamage;
-import io.redtier.operator.migration.follow.FollowReport;
-import io.redtier.operator.status.Conditions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,12 +47,14 @@ public final class SourceMeters {
                 Optional.ofNullable(status.getSource()).filter(source -> source.getPromotedAt() == null);
         lagSeconds.set(following.map(SourceStatus::getLagSeconds));
         lagBytes.set(following.map(SourceStatus::getLagBytes));
-        diverged.set(Conditions.find(status.getConditions(), CopyDamage.TYPE)
+        diverged.set(CopyIntact.TYPE
+                .findIn(status.getConditions())
                 .map(intact -> "False".equals(intact.getStatus()) ? 1L : 0L));
-        Optional<Condition> fenced = Conditions.find(status.getConditions(), FollowReport.FENCED);
+        Optional<Condition> fenced = SourceFenced.TYPE.findIn(status.getConditions());
         // After WritesStopped, the user has vouched for a source without a fence. After Force, it was thought gone.
         boolean forced = status.getSource() != null && status.getSource().getPromotion() == Promotion.Force;
-        writable.set(fenced.map(condition -> Migration.SOURCE_WRITABLE.contains(condition.getReason())
+        writable.set(fenced.map(condition -> SourceFenced.SOURCE_WRITTEN.matches(condition)
+                        || SourceFenced.FENCE_LIFTED.matches(condition)
                         || (forced && "False".equals(condition.getStatus()))
                 ? 1L
                 : 0L));

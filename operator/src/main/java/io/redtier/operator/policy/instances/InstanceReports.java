@@ -42,6 +42,7 @@ public class InstanceReports {
     private final EndpointBackoff backoff;
     private final ReportQuota quota;
     private final ReadyPods pods;
+    private final ZoneHintWriter zoneHints;
     private final PolicySettings settings;
     private final Clock clock;
     private final Map<Workload, AtomicReference<InstanceReportCache>> cache = new ConcurrentHashMap<>();
@@ -53,6 +54,7 @@ public class InstanceReports {
         this.redis = redis;
         this.endpoints = new ClusterEndpoints(watch, client);
         this.pods = new ReadyPods(watch, client);
+        this.zoneHints = new ZoneHintWriter(pods, redis);
         this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.retryMax());
         this.quota = new ReportQuota(settings.namespaceReports());
         this.settings = settings;
@@ -98,7 +100,10 @@ public class InstanceReports {
         reachable.removeAll(result.problems().keySet());
         Map<ClusterId, Map<String, String>> answers = new TreeMap<>();
         endpoints.find(reachable).endpoints().forEach((cluster, endpoint) -> ask(result.workload(), cluster, endpoint)
-                .ifPresent(reports -> answers.put(cluster, reports)));
+                .ifPresent(reports -> {
+                    answers.put(cluster, reports);
+                    zoneHints.update(document, cluster, endpoint, reports);
+                }));
         // Timed from the answers: after slow ones, each policy that has waited for them would ask again.
         InstanceReportCache answered = last.answered(answers, answers.keySet().containsAll(clusters), clock.instant());
         if (answers.keySet().containsAll(clusters)) {

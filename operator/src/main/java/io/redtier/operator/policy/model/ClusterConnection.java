@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.model;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalAuth;
 import io.redtier.crds.externalredis.ExternalRedis;
@@ -17,7 +18,6 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RotationSpec;
 import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -164,7 +164,7 @@ public record ClusterConnection(
     }
 
     private static String notReady(List<Condition> conditions) {
-        Optional<Condition> ready = Conditions.find(conditions, "Ready");
+        Optional<Condition> ready = Ready.TYPE.findIn(conditions);
         if (ready.isEmpty()) {
             return "it has no Ready condition yet";
         }

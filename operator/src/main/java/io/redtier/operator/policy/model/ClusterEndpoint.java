@@ -27,11 +27,6 @@ public record ClusterEndpoint(
         this(primaries, replicas, null, password, transport, false);
     }
 
-    /** One without TLS. */
-    public ClusterEndpoint(List<String> primaries, List<String> replicas, String password) {
-        this(primaries, replicas, password, Transport.PLAIN);
-    }
-
     /** Where documents are read and written; in mode Cluster it redirects to the primary that has the key's slot. */
     public String host() {
         return primaries.get(0);

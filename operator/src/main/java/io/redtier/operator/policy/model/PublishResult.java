@@ -19,8 +19,6 @@ import java.util.Optional;
  * @param document what is in the ConfigMap now; empty if there is none
  * @param problems per RedisCluster, why Redis or the binding Secret does not have what it should (yet)
  * @param refusal why the API server does not take the ConfigMap or the Secret, in its words; empty if it does
- * @param again when to look again, at the latest; empty if only a change gives reason to
- * @param fresh whether the document or a pod is so new that instances may be about to report
  * @param unchangedSince generation of the first document that says what this one says of a policy and of the RedisClusters
  *     that it names, as far as that is remembered
  * @param instances what is known of those of the workload that live
@@ -31,8 +29,7 @@ public record PublishResult(
         Optional<PolicyDocument> document,
         Map<ClusterId, String> problems,
         Optional<String> refusal,
-        Optional<Duration> again,
-        boolean fresh,
+        Recheck recheck,
         Map<PolicyId, Long> unchangedSince,
         Instances instances) {
 
@@ -49,7 +46,15 @@ public record PublishResult(
             Optional<PolicyDocument> document,
             Map<ClusterId, String> problems,
             Optional<Duration> again) {
-        this(workload, decisions, document, problems, Optional.empty(), again, false, Map.of(), Instances.UNKNOWN);
+        this(
+                workload,
+                decisions,
+                document,
+                problems,
+                Optional.empty(),
+                new Recheck(again, false),
+                Map.of(),
+                Instances.UNKNOWN);
     }
 
     /** One that it did refuse; {@code before} is the document published last, or null. */
@@ -61,31 +66,23 @@ public record PublishResult(
                 Optional.ofNullable(before),
                 Map.of(),
                 Optional.of(words),
-                Optional.of(again),
-                false,
+                new Recheck(Optional.of(again), false),
                 Map.of(),
                 Instances.UNKNOWN);
     }
 
     /** The same with what is known of the instances, to be looked at again after {@code next} at the latest. */
     public PublishResult with(Instances heard, boolean isFresh, Duration next) {
-        return new PublishResult(
-                workload,
-                decisions,
-                document,
-                problems,
-                refusal,
-                Optional.of(again.filter(earlier -> earlier.compareTo(next) < 0).orElse(next)),
-                isFresh,
-                unchangedSince,
-                heard);
+        Duration after =
+                recheck.after().filter(earlier -> earlier.compareTo(next) < 0).orElse(next);
+        Recheck due = new Recheck(Optional.of(after), isFresh);
+        return new PublishResult(workload, decisions, document, problems, refusal, due, unchangedSince, heard);
     }
 
     /** The same when some time has passed of that until the next look. */
     public PublishResult sooner(Duration passed) {
-        Optional<Duration> left = again.map(whole -> whole.minus(passed));
-        return new PublishResult(
-                workload, decisions, document, problems, refusal, left, fresh, unchangedSince, instances);
+        Recheck left = new Recheck(recheck.after().map(whole -> whole.minus(passed)), recheck.fresh());
+        return new PublishResult(workload, decisions, document, problems, refusal, left, unchangedSince, instances);
     }
 
     /** The same with the decision about one policy alone, and more that its owner should know if it is accepted. */
@@ -94,13 +91,12 @@ public record PublishResult(
         Map<PolicyId, Decision> warned = decision == null
                 ? Map.of()
                 : Map.of(policy, new Decision(decision.acceptance().warning(warnings), decision.inForce()));
-        return new PublishResult(
-                workload, warned, document, problems, refusal, again, fresh, unchangedSince, instances);
+        return new PublishResult(workload, warned, document, problems, refusal, recheck, unchangedSince, instances);
     }
 
     /** The same with the generation from which on each policy's part is as it is. */
     public PublishResult unchanged(Map<PolicyId, Long> since) {
-        return new PublishResult(workload, decisions, document, problems, refusal, again, fresh, since, instances);
+        return new PublishResult(workload, decisions, document, problems, refusal, recheck, since, instances);
     }
 
     /** Results are keys while a status is made, which must not take longer for all else that is in the document. */
@@ -108,6 +104,14 @@ public record PublishResult(
     public int hashCode() {
         return workload.hashCode();
     }
+
+    /**
+     * When to check the workload again.
+     *
+     * @param after the longest delay; empty if only a change triggers the next check
+     * @param fresh whether the document or a pod is so new that instances may be about to report
+     */
+    public record Recheck(Optional<Duration> after, boolean fresh) {}
 
     /**
      * What is known of the live instances of a workload. Immutable.

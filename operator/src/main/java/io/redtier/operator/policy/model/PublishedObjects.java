@@ -148,7 +148,7 @@ public final class PublishedObjects {
                 .withApiVersion(API_VERSION)
                 .withKind(policy.id().kind().text())
                 .withName(policy.id().name())
-                .withUid(policy.uid())
+                .withUid(policy.metadata().uid())
                 .build();
     }
 }

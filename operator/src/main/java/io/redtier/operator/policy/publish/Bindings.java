@@ -2,6 +2,8 @@ package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.ClusterKind;
+import io.redtier.crds.externalredis.ExternalAddresses;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PublishedObjects;
@@ -20,7 +22,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,7 +174,7 @@ public final class Bindings {
                 }
             }
             Map<String, String> encoded = new TreeMap<>();
-            entries.forEach((name, value) -> encoded.put(name, encode(value)));
+            entries.forEach((name, value) -> encoded.put(name, SecretData.encode(value)));
             put(cluster.id().bindingPath(), encoded);
         }
 
@@ -190,7 +191,7 @@ public final class Bindings {
 
         /** Adds the key with which the operator signs documents. */
         void addSigningKey(String key) {
-            data.put(DocumentSignature.KEY_ENTRY, encode(key));
+            data.put(DocumentSignature.KEY_ENTRY, SecretData.encode(key));
         }
 
         /** The entries, in Base64. */
@@ -206,10 +207,6 @@ public final class Bindings {
             }
         }
 
-        private static String encode(String value) {
-            return Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
-        }
-
         /** A login that is given may have any characters. */
         private static String escaped(String text) {
             return text == null
@@ -219,8 +216,9 @@ public final class Bindings {
 
         private static String uri(ClusterFacts cluster, Login login) {
             String user = login == null ? "" : escaped(login.user()) + ":" + escaped(login.password()) + "@";
-            return (cluster.tls() ? "rediss://" : "redis://") + user + cluster.primaryHost() + ":"
-                    + cluster.primaryPort();
+            return (cluster.tls() ? "rediss://" : "redis://")
+                    + user
+                    + ExternalAddresses.join(cluster.primaryHost(), cluster.primaryPort());
         }
     }
 }

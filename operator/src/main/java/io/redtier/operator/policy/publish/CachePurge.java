@@ -1,6 +1,9 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -11,9 +14,7 @@ import io.redtier.operator.policy.rules.EmptyRequest;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.operator.policy.rules.Resolution.InForce;
-import io.redtier.operator.policy.status.PolicyStatuses;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.TagNames;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,9 +39,6 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @ApplicationScoped
 public class CachePurge {
-
-    /** There as long as a request can't be fulfilled. */
-    public static final String NOT_EMPTIED = "CachesNotEmptied";
 
     public static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -71,13 +69,16 @@ public class CachePurge {
     /** Does what the annotation asks for, unless the status says that it was done. */
     public Outcome emptyIfRequested(Policy policy, Collection<PublishResult> targets, PolicyStatus before) {
         EmptiedStatus last = before == null ? null : before.getEmptied();
-        EmptyRequest request = policy.emptyRequest();
+        EmptyRequest request = policy.options().emptyRequest();
         if (request.equals(EmptyRequest.NONE) || last != null && request.value().equals(last.getRequest())) {
             return new Outcome(last, false, Optional.empty(), Optional.empty());
         }
         Map<String, CacheEntry> caches = inForce(policy, targets);
         if (caches.isEmpty()) {
-            return trouble(last, "NotAccepted", "no cache of this policy is in effect; see the Accepted condition");
+            return trouble(
+                    last,
+                    CachesNotEmptied.NOT_ACCEPTED,
+                    "no cache of this policy is in effect; see the Accepted condition");
         }
         if (!request.tags().isEmpty()) {
             return invalidateTags(request, caches, last);
@@ -87,7 +88,7 @@ public class CachePurge {
             String first = caches.keySet().iterator().next();
             return trouble(
                     last,
-                    "UnknownCache",
+                    CachesNotEmptied.UNKNOWN_CACHE,
                     "the annotation " + EmptyRequest.ANNOTATION
                             + " names no cache of this policy. Set it to a timestamp to purge all caches, or"
                             + " purge one with: "
@@ -103,13 +104,15 @@ public class CachePurge {
                 .findFirst();
         if (invalid.isPresent()) {
             return trouble(
-                    last, "InvalidTag", "the annotation " + EmptyRequest.ANNOTATION + " is invalid: " + invalid.get());
+                    last,
+                    CachesNotEmptied.INVALID_TAG,
+                    "the annotation " + EmptyRequest.ANNOTATION + " is invalid: " + invalid.get());
         }
         caches.values().removeIf(cache -> !cache.hasTags());
         if (caches.isEmpty()) {
             return trouble(
                     last,
-                    "TagsNotEnabled",
+                    CachesNotEmptied.TAGS_NOT_ENABLED,
                     "the annotation " + EmptyRequest.ANNOTATION
                             + " names tags, but no cache of this policy enables tags; purge whole caches instead");
         }
@@ -141,7 +144,7 @@ public class CachePurge {
         if (!problems.isEmpty()) {
             Outcome failed = trouble(
                     last,
-                    PolicyStatuses.CLUSTER_NOT_READY,
+                    CachesNotEmptied.CLUSTER_NOT_READY,
                     problems.entrySet().stream()
                                     .map(problem -> problem.getKey() + ": " + problem.getValue())
                                     .collect(Collectors.joining("; "))
@@ -155,9 +158,8 @@ public class CachePurge {
         return new Outcome(emptied, true, Optional.empty(), Optional.empty());
     }
 
-    private static Outcome trouble(EmptiedStatus last, String reason, String message) {
-        return new Outcome(
-                last, false, Optional.of(StatusCondition.isTrue(NOT_EMPTIED, reason, message)), Optional.empty());
+    private static Outcome trouble(EmptiedStatus last, Reason reason, String message) {
+        return new Outcome(last, false, Optional.of(reason.with(message)), Optional.empty());
     }
 
     /** {@return the caches of a policy that some workload has now, by name} */

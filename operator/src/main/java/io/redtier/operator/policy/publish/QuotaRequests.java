@@ -52,17 +52,17 @@ public class QuotaRequests {
      */
     public SubjectUsageStatus answer(
             Policy policy, Collection<PublishResult> targets, PolicyStatus before, Consumer<QuotaRequest> onReset) {
-        if (policy.quotaRequest().isEmpty()) {
+        if (policy.options().quotaRequest().isEmpty()) {
             return null;
         }
         SubjectUsageStatus last = before == null ? null : before.getSubjectUsage();
-        if (last != null && policy.quotaRequest().equals(last.getRequest())) {
+        if (last != null && policy.options().quotaRequest().equals(last.getRequest())) {
             return last;
         }
         SubjectUsageStatus status = new SubjectUsageStatus();
-        status.setRequest(policy.quotaRequest());
+        status.setRequest(policy.options().quotaRequest());
         status.setTime(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-        Optional<QuotaRequest> request = QuotaRequest.parse(policy.quotaRequest());
+        Optional<QuotaRequest> request = QuotaRequest.parse(policy.options().quotaRequest());
         if (request.isEmpty()) {
             status.setError("the annotation " + QuotaRequest.ANNOTATION
                     + " is malformed; use show/<Unix time>/<limit>//<subject>, or kubectl redtier quota");

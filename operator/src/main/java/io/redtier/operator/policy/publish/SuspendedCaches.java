@@ -1,15 +1,14 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.PolicyConditions.Suspended;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyKind;
-import io.redtier.operator.policy.status.PolicyStatuses;
-import io.redtier.operator.policy.status.PolicyWarnings;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,8 +24,6 @@ import java.util.TreeMap;
  */
 @ApplicationScoped
 public class SuspendedCaches {
-
-    private static final String RESUMING = "Resuming";
 
     private final CachePurge emptying;
 
@@ -68,10 +65,11 @@ public class SuspendedCaches {
 
     /** {@return what the status says from {@code suspend: false} on until all instances run that} */
     public static Optional<StatusCondition> resuming(Policy policy, PolicyStatus before, PolicyStatus after) {
-        return policy.id().kind() == PolicyKind.CACHE && !policy.suspended() && isSuspended(before) && !isSettled(after)
-                ? Optional.of(StatusCondition.isFalse(
-                        PolicyWarnings.SUSPENDED,
-                        RESUMING,
+        return policy.id().kind() == PolicyKind.CACHE
+                        && !policy.options().suspended()
+                        && isSuspended(before)
+                        && !isSettled(after)
+                ? Optional.of(Suspended.RESUMING.with(
                         "the caches start empty and are purged again once all instances use them"))
                 : Optional.empty();
     }
@@ -80,8 +78,11 @@ public class SuspendedCaches {
      * {@return whether nothing is left to do: instances that all run the policy as it is now find nothing from before}
      */
     public boolean settle(Policy policy, Collection<PublishResult> targets, PolicyStatus before, PolicyStatus after) {
-        boolean concerned = policy.id().kind() == PolicyKind.CACHE && (policy.suspended() || isSuspended(before));
-        boolean known = isSettled(before) && Objects.equals(before.getObservedGeneration(), policy.generation());
+        boolean concerned =
+                policy.id().kind() == PolicyKind.CACHE && (policy.options().suspended() || isSuspended(before));
+        boolean known = isSettled(before)
+                && Objects.equals(
+                        before.getObservedGeneration(), policy.metadata().generation());
         return !concerned
                 || known
                 || !isSettled(after)
@@ -89,15 +90,14 @@ public class SuspendedCaches {
     }
 
     private static boolean isSuspended(PolicyStatus status) {
-        return status != null
-                && Conditions.find(status.getConditions(), PolicyWarnings.SUSPENDED)
-                        .isPresent();
+        return status != null && Suspended.TYPE.findIn(status.getConditions()).isPresent();
     }
 
     /** Whether nobody is known who does something else: all instances run the policy as it is, or there are none. */
     private static boolean isSettled(PolicyStatus status) {
         return status != null
-                && Conditions.find(status.getConditions(), PolicyStatuses.ENFORCED)
+                && Enforced.TYPE
+                        .findIn(status.getConditions())
                         .map(Condition::getStatus)
                         .filter(enforced -> !enforced.equals("False"))
                         .isPresent();

@@ -9,6 +9,7 @@ import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.operator.policy.rules.WorkloadInputs;
+import io.redtier.operator.policy.rules.WorkloadInputs.Presence;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
@@ -39,8 +40,7 @@ record WorkloadInputsReader(PolicyWatch watch) {
         neighbours.forEach(policy -> labels.computeIfAbsent(policy.id().namespace(), watch::namespaceLabels));
         return new WorkloadInputs(
                 workload,
-                watch.exists(workload),
-                podless(workload, policies, published),
+                new Presence(watch.exists(workload), podless(workload, policies, published)),
                 policies,
                 facts,
                 neighbours,
@@ -58,7 +58,7 @@ record WorkloadInputsReader(PolicyWatch watch) {
                         workload.namespace(),
                         watch.namespaceLabels(workload.namespace()),
                         policies.stream()
-                                .filter(policy -> !policy.deleted())
+                                .filter(policy -> !policy.metadata().deleted())
                                 .flatMap(policy -> policy.attachment().routes().stream())
                                 .map(RouteRef::kind)
                                 .collect(Collectors.toSet()));
@@ -67,11 +67,12 @@ record WorkloadInputsReader(PolicyWatch watch) {
     /** Who has found it once goes on: a workload that is scaled to nothing is still the same. */
     private Set<PolicyId> podless(Workload workload, List<Policy> policies, PolicyDocument published) {
         return policies.stream()
-                .filter(policy -> !policy.deleted())
-                .filter(policy -> policy.selectors().containsKey(workload))
+                .filter(policy -> !policy.metadata().deleted())
+                .filter(policy -> policy.targets().selectors().containsKey(workload))
                 .filter(policy -> published == null
                         || PolicyPart.of(policy.id(), published).isEmpty())
-                .filter(policy -> !watch.hasPods(workload, policy.selectors().get(workload)))
+                .filter(policy ->
+                        !watch.hasPods(workload, policy.targets().selectors().get(workload)))
                 .map(Policy::id)
                 .collect(Collectors.toSet());
     }

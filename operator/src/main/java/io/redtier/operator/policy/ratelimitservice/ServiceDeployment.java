@@ -2,33 +2,28 @@ package io.redtier.operator.policy.ratelimitservice;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.redtier.operator.Labels;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.image.ImageSettings;
 import io.redtier.operator.image.ProxyEnvironment;
 import io.redtier.operator.image.SidecarImage;
+import io.redtier.operator.image.TracingEnvironment;
 import io.redtier.operator.mesh.MeshSettings;
 import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
-import java.util.List;
 import java.util.Map;
 
 /** Builds the Deployment of a rate limit service, which runs the sidecar image with the argument {@code ratelimit}. */
@@ -82,9 +77,7 @@ final class ServiceDeployment {
         return new PodSpecBuilder()
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
-                .withImagePullSecrets(injection.imagePullSecrets().orElse(List.of()).stream()
-                        .map(LocalObjectReference::new)
-                        .toList())
+                .withImagePullSecrets(SidecarImage.pullSecrets(injection))
                 .withTopologySpreadConstraints(spread("kubernetes.io/hostname"), spread(Labels.ZONE))
                 .withContainers(container(settings, injection))
                 .addNewVolume()
@@ -93,12 +86,7 @@ final class ServiceDeployment {
                 .withName(PublishedNames.configMap(workload))
                 .endConfigMap()
                 .endVolume()
-                .addNewVolume()
-                .withName(BINDING)
-                .withNewSecret()
-                .withSecretName(PublishedNames.bindingSecret(workload))
-                .endSecret()
-                .endVolume()
+                .addToVolumes(PodParts.secretVolume(BINDING, PublishedNames.bindingSecret(workload)))
                 .build();
     }
 
@@ -120,15 +108,18 @@ final class ServiceDeployment {
                 .withArgs("ratelimit")
                 .withEnv(new EnvVar("REDTIER_LOG_FORMAT", injection.logFormat().name(), null))
                 .addAllToEnv(ProxyEnvironment.of(injection))
+                .addAllToEnv(TracingEnvironment.of(injection.tracing(), "redtier-ratelimit"))
                 .withPorts(
-                        port("http", RateLimitService.HTTP_PORT),
-                        port("grpc", RateLimitService.GRPC_PORT),
-                        port("redtier-metrics", RateLimitService.MANAGEMENT_PORT))
+                        PodParts.port("http", RateLimitService.HTTP_PORT),
+                        PodParts.port("grpc", RateLimitService.GRPC_PORT),
+                        PodParts.port("redtier-metrics", RateLimitService.MANAGEMENT_PORT))
                 .withStartupProbe(probe("/health/live", 1, 120))
                 .withLivenessProbe(probe("/health/live", 10, 6))
                 .withReadinessProbe(probe("/health/ready", 2, 5))
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .withVolumeMounts(mount(POLICY, "/etc/redtier/policy"), mount(BINDING, "/etc/redtier/binding"));
+                .withVolumeMounts(
+                        PodParts.mount(POLICY, "/etc/redtier/policy", true),
+                        PodParts.mount(BINDING, "/etc/redtier/binding", true));
         return settings.resources() == null
                 ? container.build()
                 : container
@@ -139,32 +130,8 @@ final class ServiceDeployment {
                         .build();
     }
 
-    private static ContainerPort port(String name, int port) {
-        return new ContainerPortBuilder()
-                .withName(name)
-                .withContainerPort(port)
-                .withProtocol("TCP")
-                .build();
-    }
-
     /** A flood slows all pods down together, and must not take them all out of the Service. */
     private static Probe probe(String path, int periodSeconds, int failures) {
-        return new ProbeBuilder()
-                .withNewHttpGet()
-                .withPath(path)
-                .withNewPort(RateLimitService.MANAGEMENT_PORT)
-                .endHttpGet()
-                .withPeriodSeconds(periodSeconds)
-                .withTimeoutSeconds(5)
-                .withFailureThreshold(failures)
-                .build();
-    }
-
-    private static VolumeMount mount(String volume, String path) {
-        return new VolumeMountBuilder()
-                .withName(volume)
-                .withMountPath(path)
-                .withReadOnly(true)
-                .build();
+        return SidecarImage.probe(RateLimitService.MANAGEMENT_PORT, path, periodSeconds, 5, failures);
     }
 }

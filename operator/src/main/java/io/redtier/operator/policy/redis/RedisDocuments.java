@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -64,6 +65,17 @@ public class RedisDocuments {
               if room < 0 then return nil end
             end
             return redis.call('HGETALL', KEYS[1])
+            """;
+
+    // A hash that has expired must not come back without a TTL.
+    private static final String UPDATE_HASH = """
+            for i = 1, #ARGV, 2 do
+              if ARGV[i + 1] == '' then
+                redis.call('HDEL', KEYS[1], ARGV[i])
+              elseif redis.call('EXISTS', KEYS[1]) == 1 then
+                redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
+              end
+            end
             """;
 
     /** The library's own script. */
@@ -120,6 +132,14 @@ public class RedisDocuments {
             fields.put((String) parts.get(i), (String) parts.get(i + 1));
         }
         return Optional.of(fields);
+    }
+
+    /** Sets fields of a hash if the hash exists. An empty value deletes its field. */
+    public void updateHash(ClusterEndpoint endpoint, String key, Map<String, String> fields) {
+        List<String> arguments = fields.entrySet().stream()
+                .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                .toList();
+        at(endpoint, redis -> redis.eval(UPDATE_HASH, List.of(key), arguments));
     }
 
     /** Writes a document and announces its generation on the channel of the same name. */

@@ -20,22 +20,65 @@ final class GatewayApiRoutes {
 
     private GatewayApiRoutes() {}
 
-    /** Returns the single entry of a Gateway, which competes with no route. */
-    static List<Route.Entry> ofGateway(RouteRef ref, JsonNode gateway) {
+    /** Returns a Gateway, which competes with no route. Its listeners compete with each other if they share a port. */
+    static Route ofGateway(RouteRef ref, JsonNode gateway) {
         // ListenerSets inherit the Gateway's policies and can add any host name, which may belong to another tenant.
         boolean closed = gateway.at("/spec/allowedListeners/namespaces/from")
                 .asText("None")
                 .equals("None");
         List<String> hosts = closed ? listenerHosts(gateway, MissingNode.getInstance()) : List.of();
-        return List.of(new Route.Entry("All/" + ref.text(), hosts, List.of(), false));
+        List<Route> listeners = httpListeners(gateway)
+                .filter(listener -> listener.hasNonNull("name"))
+                .map(listener -> new Route(
+                        ref.withSection(listener.get("name").asText()),
+                        List.of(new Route.Entry(
+                                "Listeners/" + ref.text() + ":"
+                                        + listener.path("port").asText(),
+                                listener.hasNonNull("hostname")
+                                        ? List.of(listener.get("hostname").asText())
+                                        : List.of(),
+                                List.of(),
+                                false))))
+                .toList();
+        return new Route(
+                ref, List.of(new Route.Entry("All/" + ref.text(), hosts, List.of(), false)), listeners, List.of());
+    }
+
+    /** Returns an HTTPRoute or GRPCRoute. A named rule has the hosts of its route, and only its own matches. */
+    static Route ofRoute(
+            RouteRef ref, String namespace, JsonNode route, BiFunction<String, String, JsonNode> gateways) {
+        List<Route.Entry> entries = entries(ref, namespace, route, gateways);
+        List<Route> rules = route.at("/spec/rules")
+                .valueStream()
+                .filter(rule -> rule.hasNonNull("name"))
+                .map(rule -> new Route(
+                        ref.withSection(rule.get("name").asText()),
+                        entries.stream()
+                                .map(entry -> new Route.Entry(
+                                        entry.group(),
+                                        entry.hosts(),
+                                        matches(ref.kind(), Stream.of(rule)),
+                                        entry.rejected()))
+                                .toList()))
+                .toList();
+        List<Ancestor> parents = route.at("/spec/parentRefs")
+                .valueStream()
+                .map(parent -> new Ancestor(
+                        parent.path("group").asText(RouteKind.GATEWAY_API),
+                        parent.path("kind").asText("Gateway"),
+                        parent.path("namespace").asText(namespace),
+                        parent.path("name").asText(),
+                        parent.path("sectionName").asText("")))
+                .toList();
+        return new Route(ref, entries, rules, parents);
     }
 
     /** Returns one entry for each parent of an HTTPRoute or GRPCRoute. */
-    static List<Route.Entry> ofRoute(
+    private static List<Route.Entry> entries(
             RouteRef ref, String namespace, JsonNode route, BiFunction<String, String, JsonNode> gateways) {
         List<String> hosts =
                 route.at("/spec/hostnames").valueStream().map(JsonNode::asText).toList();
-        List<Match> matches = matches(ref.kind(), route.at("/spec/rules"));
+        List<Match> matches = matches(ref.kind(), route.at("/spec/rules").valueStream());
         List<Route.Entry> entries = new ArrayList<>();
         List<Route.Entry> withheld = new ArrayList<>();
         for (JsonNode parent : route.at("/spec/parentRefs")) {
@@ -87,10 +130,7 @@ final class GatewayApiRoutes {
 
     /** Returns the host names of the HTTP listeners that a parent reference selects; empty for all hosts. */
     private static List<String> listenerHosts(JsonNode gateway, JsonNode parent) {
-        List<String> hosts = gateway.at("/spec/listeners")
-                .valueStream()
-                .filter(listener -> !List.of("TCP", "UDP", "TLS")
-                        .contains(listener.path("protocol").asText()))
+        List<String> hosts = httpListeners(gateway)
                 .filter(listener -> selects(parent.path("sectionName"), listener.path("name"))
                         && selects(parent.path("port"), listener.path("port")))
                 .map(listener -> listener.path("hostname").asText(""))
@@ -99,13 +139,17 @@ final class GatewayApiRoutes {
         return hosts.contains("") ? List.of() : hosts;
     }
 
+    private static Stream<JsonNode> httpListeners(JsonNode gateway) {
+        return gateway.at("/spec/listeners").valueStream().filter(listener -> !List.of("TCP", "UDP", "TLS")
+                .contains(listener.path("protocol").asText()));
+    }
+
     private static boolean selects(JsonNode wanted, JsonNode actual) {
         return wanted.isMissingNode() || wanted.asText().equals(actual.asText());
     }
 
-    private static List<Match> matches(RouteKind kind, JsonNode rules) {
-        return rules.valueStream()
-                .map(rule -> rule.path("matches"))
+    private static List<Match> matches(RouteKind kind, Stream<JsonNode> rules) {
+        return rules.map(rule -> rule.path("matches"))
                 .flatMap(matches -> matches.isEmpty()
                         ? Stream.of(EVERY_PATH)
                         : matches.valueStream().map(match -> kind == RouteKind.GRPCRoute ? grpc(match) : http(match)))

@@ -1,8 +1,10 @@
 package io.redtier.operator.policy.routes;
 
 import io.redtier.crds.policy.RouteKind;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The routes of one namespace, of the kinds that its policies target. Immutable.
@@ -32,10 +34,35 @@ public record NamespaceRoutes(String namespace, Map<RouteRef, Route> routes, Map
                 && unavailable.get(ref.kind()).mayExist();
     }
 
+    /** Returns the route, or the section of it, that a reference names. */
+    Optional<Route> find(RouteRef ref) {
+        return whole(ref).flatMap(route -> Stream.concat(Stream.of(route), route.sections().stream())
+                .filter(part -> part.ref().equals(ref))
+                .findFirst());
+    }
+
+    private Optional<Route> whole(RouteRef ref) {
+        return Optional.ofNullable(routes.get(ref.withSection("")));
+    }
+
+    /** Returns the parents of a target, or the target itself if it has none or does not exist. */
+    public List<Ancestor> ancestors(RouteRef ref) {
+        return whole(ref)
+                .map(Route::parents)
+                .filter(parents -> !parents.isEmpty())
+                .orElse(List.of(
+                        new Ancestor(ref.kind().group(), ref.kind().name(), namespace, ref.name(), ref.section())));
+    }
+
     /** Returns why a route was not found, with the remedy; empty if the route exists. */
     public Optional<String> notFound(RouteRef ref) {
-        if (routes.containsKey(ref)) {
+        if (find(ref).isPresent()) {
             return Optional.empty();
+        }
+        if (whole(ref).isPresent()) {
+            return Optional.of(ref.kind() + " " + ref.name() + " has no "
+                    + (ref.kind() == RouteKind.Gateway ? "HTTP or HTTPS listener" : "rule") + " named " + ref.section()
+                    + "; add it, or correct sectionName");
         }
         return Optional.of(
                 unavailable.containsKey(ref.kind())

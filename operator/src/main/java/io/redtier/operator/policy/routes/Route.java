@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.routes;
 
+import io.redtier.crds.policy.RouteKind;
 import io.redtier.runtime.document.RouteEntry;
 import java.util.List;
 
@@ -7,11 +8,25 @@ import java.util.List;
  * An HTTPRoute, GRPCRoute, Ingress or Gateway, reduced to the requests that it matches. Immutable.
  *
  * @param entries one for each parent Gateway or Ingress rule, without policies
+ * @param sections the named rules of a route, or the HTTP listeners of a Gateway
+ * @param parents the {@code parentRefs} of an HTTPRoute or GRPCRoute
  */
-public record Route(RouteRef ref, List<Entry> entries) {
+public record Route(RouteRef ref, List<Entry> entries, List<Route> sections, List<Ancestor> parents) {
 
     public Route {
         entries = List.copyOf(entries);
+        sections = List.copyOf(sections);
+        parents = List.copyOf(parents);
+    }
+
+    /** Creates a route without sections and parents. */
+    Route(RouteRef ref, List<Entry> entries) {
+        this(ref, entries, List.of(), List.of());
+    }
+
+    /** Returns what can take requests away from a target: a whole route, or each listener of a Gateway. */
+    List<Route> competitors() {
+        return ref.kind() == RouteKind.Gateway ? sections : List.of(this);
     }
 
     /**

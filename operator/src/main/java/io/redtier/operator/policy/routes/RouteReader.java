@@ -17,14 +17,11 @@ public final class RouteReader {
      */
     public static Route read(RouteKind kind, JsonNode object, BiFunction<String, String, JsonNode> gateways) {
         RouteRef ref = new RouteRef(kind, object.at("/metadata/name").asText());
-        return new Route(
-                ref,
-                switch (kind) {
-                    case Ingress -> IngressRoutes.of(object);
-                    case Gateway -> GatewayApiRoutes.ofGateway(ref, object);
-                    case HTTPRoute, GRPCRoute ->
-                        GatewayApiRoutes.ofRoute(
-                                ref, object.at("/metadata/namespace").asText(), object, gateways);
-                });
+        return switch (kind) {
+            case Ingress -> new Route(ref, IngressRoutes.of(object));
+            case Gateway -> GatewayApiRoutes.ofGateway(ref, object);
+            case HTTPRoute, GRPCRoute ->
+                GatewayApiRoutes.ofRoute(ref, object.at("/metadata/namespace").asText(), object, gateways);
+        };
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -34,8 +35,9 @@ public final class RouteTables {
         });
         List<RouteEntry> entries = new ArrayList<>();
         targeted.forEach((ref, policies) -> {
-            if (known.routes().containsKey(ref)) {
-                known.routes().get(ref).entries().forEach(entry -> entries.add(entry(ref, entry, policies)));
+            Optional<Route> route = known.find(ref);
+            if (route.isPresent()) {
+                route.get().entries().forEach(entry -> entries.add(entry(ref, entry, policies)));
             } else if (known.isUnknown(ref)) {
                 entries.addAll(previous(ref, policies, published));
             }
@@ -83,6 +85,7 @@ public final class RouteTables {
         entries.forEach(entry ->
                 hostsByGroup.computeIfAbsent(entry.group(), any -> new Hosts()).add(entry.hosts()));
         return known.routes().values().stream()
+                .flatMap(route -> route.competitors().stream())
                 .filter(route -> !targeted.contains(route.ref()))
                 .flatMap(route -> route.entries().stream()
                         .filter(entry -> !entry.rejected()

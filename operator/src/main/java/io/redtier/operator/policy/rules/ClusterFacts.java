@@ -39,30 +39,19 @@ import java.util.stream.Collectors;
  *
  * @param id which
  * @param mode how clients find its primary, or its primaries
- * @param replicas number of replicas of each primary
  * @param tls whether it speaks TLS
- * @param evictionPolicy Redis' {@code maxmemory-policy}; null if that is not known yet
- * @param durable whether it keeps its data when it restarts; null if that is not known
  * @param access whose policies it admits
  * @param route where clients find it
- * @param observed whether the operator has reached it, so that a property that is null is not reported by the server
- * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
- * @param missingCommands the optional commands that it does not have
  * @param overBudget the namespaces whose caches must store no new values
  * @param source the ExternalRedis of which it is a copy; null if there is none
  */
 public record ClusterFacts(
         ClusterId id,
         ClusterEntry.Mode mode,
-        int replicas,
         boolean tls,
-        String evictionPolicy,
-        Boolean durable,
         NamespaceAccess access,
         Route route,
-        boolean observed,
-        boolean sharded,
-        List<String> missingCommands,
+        Server server,
         Set<String> overBudget,
         Source source) {
 
@@ -77,6 +66,24 @@ public record ClusterFacts(
      * @param port of the same
      */
     public record Route(List<String> endpoints, String primaryName, String host, int port) {}
+
+    /**
+     * The properties of a Redis server that decide which policies it can serve.
+     *
+     * @param replicas number of replicas of each primary
+     * @param evictionPolicy Redis' {@code maxmemory-policy}; null if that is not known yet
+     * @param durable whether it keeps its data when it restarts; null if that is not known
+     * @param observed whether the operator has reached it, so that a property that is null is not reported by the server
+     * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
+     * @param missingCommands the optional commands that it does not have
+     */
+    public record Server(
+            int replicas,
+            String evictionPolicy,
+            Boolean durable,
+            boolean observed,
+            boolean sharded,
+            List<String> missingCommands) {}
 
     /**
      * The ExternalRedis that a RedisCluster copies.
@@ -97,15 +104,10 @@ public record ClusterFacts(
         this(
                 id,
                 mode,
-                replicas,
                 tls,
-                evictionPolicy,
-                appendOnly,
                 access,
                 services(id, mode),
-                true,
-                false,
-                List.of(),
+                new Server(replicas, evictionPolicy, appendOnly, true, false, List.of()),
                 Set.of(),
                 null);
     }
@@ -117,15 +119,16 @@ public record ClusterFacts(
         return new ClusterFacts(
                 id,
                 mode(spec.getMode()),
-                spec.getReplicas() == null ? 0 : spec.getReplicas(),
                 speaksTls(cluster),
-                evictionPolicy(spec),
-                spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly,
                 NamespaceAccess.of(spec.getAccess()),
                 services(id, mode(spec.getMode())),
-                true,
-                false,
-                List.of(),
+                new Server(
+                        spec.getReplicas() == null ? 0 : spec.getReplicas(),
+                        evictionPolicy(spec),
+                        spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly,
+                        true,
+                        false,
+                        List.of()),
                 overBudget(cluster),
                 source(cluster));
     }
@@ -160,15 +163,16 @@ public record ClusterFacts(
         return new ClusterFacts(
                 ClusterId.of(external),
                 mode(spec.getMode()),
-                ExternalAddresses.nodes(found, NodeRole.Replica).size(),
                 spec.getTls() != null && !Boolean.FALSE.equals(spec.getTls().getEnabled()),
-                properties.evictionPolicy(),
-                properties.durable(),
                 NamespaceAccess.of(spec.getAccess()),
                 route(spec, found),
-                found.getServer() != null,
-                properties.sharded(),
-                properties.missingCommands(),
+                new Server(
+                        ExternalAddresses.nodes(found, NodeRole.Replica).size(),
+                        properties.evictionPolicy(),
+                        properties.durable(),
+                        found.getServer() != null,
+                        properties.sharded(),
+                        properties.missingCommands()),
                 Set.of(),
                 null);
     }
@@ -214,12 +218,12 @@ public record ClusterFacts(
 
     /** Whether Redis may throw away keys to make room. */
     public boolean evicts() {
-        return evictionPolicy != null && !NO_EVICTION.equals(evictionPolicy);
+        return server.evictionPolicy() != null && !NO_EVICTION.equals(server.evictionPolicy());
     }
 
     /** The cluster as the document describes it. */
     public ClusterEntry entry() {
-        return new ClusterEntry(mode, route.endpoints(), route.primaryName(), tls, id.bindingPath(), sharded);
+        return new ClusterEntry(mode, route.endpoints(), route.primaryName(), tls, id.bindingPath(), server.sharded());
     }
 
     /** The host that leads to the primary; in mode Cluster to any node, which names the others. */

@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.rules;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.rules.Resolution.Decision;
 import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.CacheEntry;
@@ -42,7 +42,7 @@ public final class DocumentCompiler {
      */
     static Resolution compile(WorkloadInputs inputs, Collection<KeyClaim> held) {
         List<Policy> policies = inputs.policies().stream()
-                .filter(policy -> !policy.deleted())
+                .filter(policy -> !policy.metadata().deleted())
                 .sorted(Policy.BY_AGE)
                 .toList();
         Map<PolicyId, Acceptance> acceptances = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class DocumentCompiler {
             acceptances.put(policy.id(), decide(policy, claimed, inputs, held));
             claimed.add(
                     policy.id(),
-                    policy.errors().isEmpty()
+                    policy.validation().errors().isEmpty()
                             ? RouteDecisions.part(policy, inputs)
                             : inputs.publishedPart(policy.id()));
         }
@@ -79,11 +79,11 @@ public final class DocumentCompiler {
         }
         Optional<String> notFound = inputs.notFound(policy);
         if (notFound.isPresent()) {
-            return Acceptance.rejected(Reason.TARGET_NOT_FOUND, "spec.targetRefs: " + notFound.get());
+            return Acceptance.rejected(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + notFound.get());
         }
         return older.firstIn(RouteDecisions.part(policy, inputs))
                 .map(claim -> Acceptance.rejected(
-                        Reason.CONFLICTED,
+                        Accepted.CONFLICTED,
                         claim.field() + ": the older " + claim.owner() + " already uses this name for "
                                 + PublishedNames.text(inputs.workload()) + "; rename one of the two"))
                 .orElse(admission);
@@ -125,7 +125,7 @@ public final class DocumentCompiler {
             all.put(
                     policy.id(),
                     Acceptance.rejected(
-                            Reason.INVALID,
+                            Accepted.INVALID,
                             "spec: with this policy, the policy document of " + PublishedNames.text(inputs.workload())
                                     + " would have about " + (size + own) + " bytes; the limit is " + LARGEST_DOCUMENT
                                     + ", so split or remove entries"));

@@ -80,7 +80,7 @@ final class KeyPrefixes {
             return Optional.empty();
         }
         return neighbours.stream()
-                .filter(other -> !other.deleted() && other.isOlderThan(policy))
+                .filter(other -> !other.metadata().deleted() && other.isOlderThan(policy))
                 .filter(other -> collision(open, other).isPresent())
                 .filter(counts)
                 .min(Policy.BY_AGE);

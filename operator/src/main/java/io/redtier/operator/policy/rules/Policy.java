@@ -1,13 +1,11 @@
 package io.redtier.operator.policy.rules;
 
-import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.routes.Attachment;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
-import io.redtier.runtime.document.Workload;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -16,93 +14,26 @@ import java.util.stream.Collectors;
  * A policy of either kind as the rules see it. Immutable.
  *
  * @param id which policy
- * @param uid identity of the object, for owner references
- * @param generation of its spec
- * @param created when; decides who of two yields
- * @param deleted whether it is being deleted and counts no more
- * @param targets the workloads that it is attached to, without repetition
- * @param selectors labels of the pods of those targets that are of a kind which is not watched itself
- * @param topKeys whether its status may name whom its limits reject
- * @param keyPrefix of its caches, locks and queues; null for a RateLimitPolicy
  * @param uses every place that names a RedisCluster
- * @param part what it contributes; empty if there are {@code errors}
- * @param refusal why it is not read; {@link Reason#ACCEPTED} if there are no {@code errors}
- * @param errors what is wrong with it for itself, each with field, value and remedy
- * @param doubts values that were taken earlier and are hardly meant, each with field and remedy
- * @param suspended whether its limits let all through for now, or its caches ask the loader at every read
- * @param emptyRequest whose caches a person wants to be empty
+ * @param part what it contributes; empty if {@code validation} has errors
  * @param attachment its routes; if it has any, {@code targets} includes the rate limit service of its namespace
- * @param quotaRequest the value of the annotation of {@link QuotaRequest}, or an empty string
  */
 public record Policy(
         PolicyId id,
-        String uid,
-        long generation,
-        Instant created,
-        boolean deleted,
-        List<Workload> targets,
-        Map<Workload, LabelSelector> selectors,
-        boolean topKeys,
-        String keyPrefix,
+        Metadata metadata,
+        Targets targets,
+        Attachment attachment,
         List<ClusterUse> uses,
         PolicyPart part,
-        Reason refusal,
-        List<String> errors,
-        List<String> doubts,
-        boolean suspended,
-        EmptyRequest emptyRequest,
-        Attachment attachment,
-        String quotaRequest) {
+        Validation validation,
+        Options options) {
 
     /** Oldest first, then by name: the earlier one of two that collide wins. */
     public static final Comparator<Policy> BY_AGE =
-            Comparator.comparing(Policy::created).thenComparing(Policy::id);
+            Comparator.comparing((Policy policy) -> policy.metadata().created()).thenComparing(Policy::id);
 
     public Policy {
-        targets = List.copyOf(targets);
-        selectors = Map.copyOf(selectors);
         uses = List.copyOf(uses);
-        errors = List.copyOf(errors);
-        doubts = List.copyOf(doubts);
-    }
-
-    /** Creates a policy that targets no routes. */
-    public Policy(
-            PolicyId id,
-            String uid,
-            long generation,
-            Instant created,
-            boolean deleted,
-            List<Workload> targets,
-            Map<Workload, LabelSelector> selectors,
-            boolean topKeys,
-            String keyPrefix,
-            List<ClusterUse> uses,
-            PolicyPart part,
-            Reason refusal,
-            List<String> errors,
-            List<String> doubts,
-            boolean suspended,
-            EmptyRequest emptyRequest) {
-        this(
-                id,
-                uid,
-                generation,
-                created,
-                deleted,
-                targets,
-                selectors,
-                topKeys,
-                keyPrefix,
-                uses,
-                part,
-                refusal,
-                errors,
-                doubts,
-                suspended,
-                emptyRequest,
-                Attachment.NONE,
-                "");
     }
 
     /** The RedisClusters that it names, sorted. */
@@ -112,6 +43,7 @@ public record Policy(
 
     /** The keys that it wants; one without a prefix, or with one that is wrong for itself, wants none. */
     List<KeyClaim> keyClaims() {
+        String keyPrefix = options.keyPrefix();
         return keyPrefix == null || KeyPrefixes.check(keyPrefix).isPresent()
                 ? List.of()
                 : uses.stream()
@@ -125,6 +57,48 @@ public record Policy(
     public boolean isOlderThan(Policy other) {
         return BY_AGE.compare(this, other) < 0;
     }
+
+    /**
+     * The metadata of a policy's Kubernetes object.
+     *
+     * @param uid identity of the object, for owner references
+     * @param generation of its spec
+     * @param created when; decides who of two yields
+     * @param deleted whether it is being deleted and counts no more
+     */
+    public record Metadata(String uid, long generation, Instant created, boolean deleted) {}
+
+    /**
+     * The result of validating a policy in isolation.
+     *
+     * @param refusal why it is not read; {@link Reason#ACCEPTED} if there are no {@code errors}
+     * @param errors what is wrong with it for itself, each with field, value and remedy
+     * @param doubts values that were taken earlier and are hardly meant, each with field and remedy
+     */
+    public record Validation(Reason refusal, List<String> errors, List<String> doubts) {
+
+        public Validation {
+            errors = List.copyOf(errors);
+            doubts = List.copyOf(doubts);
+        }
+
+        /** Returns the condition {@code Accepted} of a policy that has errors. */
+        public StatusCondition condition() {
+            return refusal.with(String.join("; ", errors));
+        }
+    }
+
+    /**
+     * The fields and annotations that apply to a policy as a whole.
+     *
+     * @param topKeys whether its status may name whom its limits reject
+     * @param keyPrefix of its caches, locks and queues; null for a RateLimitPolicy
+     * @param suspended whether its limits let all through for now, or its caches ask the loader at every read
+     * @param emptyRequest whose caches a person wants to be empty
+     * @param quotaRequest the value of the annotation of {@link QuotaRequest}, or an empty string
+     */
+    public record Options(
+            boolean topKeys, String keyPrefix, boolean suspended, EmptyRequest emptyRequest, String quotaRequest) {}
 
     /**
      * One place in a policy that names a RedisCluster.

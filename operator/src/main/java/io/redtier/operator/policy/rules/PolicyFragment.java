@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.KeySchema;
@@ -76,28 +75,17 @@ final class PolicyFragment {
      */
     static CacheEntry suspended(CacheEntry cache) {
         StampedeProtection protection = cache.stampedeProtection();
-        return new CacheEntry(
-                cache.cluster(),
-                cache.policy(),
-                cache.keyPrefix(),
-                cache.strategy() == Strategy.WriteBehind ? Strategy.WriteBehind : Strategy.CacheAside,
-                GONE_AT_ONCE,
-                0,
-                null,
-                null,
-                new StampedeProtection(
-                        StampedeProtection.Mode.None, protection.lease(), protection.maxWait(), protection.beta()),
-                cache.storage(),
-                null,
-                cache.readFrom(),
-                new OnRedisFailure(OnRedisFailure.Mode.Bypass, null),
-                CacheEntry.Invalidation.Delete,
-                null,
-                cache.writeBehind(),
-                null,
-                true,
-                cache.tags(),
-                null);
+        return CacheEntry.builder(cache.cluster(), cache.keyPrefix(), GONE_AT_ONCE)
+                .policy(cache.policy())
+                .strategy(cache.strategy() == Strategy.WriteBehind ? Strategy.WriteBehind : Strategy.CacheAside)
+                .stampedeProtection(new StampedeProtection(
+                        StampedeProtection.Mode.None, protection.lease(), protection.maxWait(), protection.beta()))
+                .storage(cache.storage())
+                .readFrom(cache.readFrom())
+                .writeBehind(cache.writeBehind())
+                .suspended(true)
+                .tags(cache.tags())
+                .build();
     }
 
     /**

@@ -36,7 +36,7 @@ public final class PolicyIndex {
         concerned.add(policy.id());
         concerned.addAll(forget(before));
         policies.put(policy.id(), policy);
-        policy.targets().forEach(target -> index(byWorkload, target, policy.id()));
+        policy.targets().workloads().forEach(target -> index(byWorkload, target, policy.id()));
         policy.clusters().forEach(cluster -> index(byCluster, cluster, policy.id()));
         index(byNamespace, policy.id().namespace(), policy.id());
         policy.keyClaims().forEach(claim -> byPrefix.add(claim, policy.id()));
@@ -103,7 +103,7 @@ public final class PolicyIndex {
             return new LinkedHashSet<>();
         }
         Set<PolicyId> concerned = concernedBy(policy);
-        policy.targets().forEach(target -> unindex(byWorkload, target, policy.id()));
+        policy.targets().workloads().forEach(target -> unindex(byWorkload, target, policy.id()));
         policy.clusters().forEach(cluster -> unindex(byCluster, cluster, policy.id()));
         unindex(byNamespace, policy.id().namespace(), policy.id());
         policy.keyClaims().forEach(claim -> byPrefix.remove(claim, policy.id()));
@@ -113,7 +113,7 @@ public final class PolicyIndex {
     /** Those of the same workloads share its documents; those with an overlapping prefix may have to yield to it. */
     private Set<PolicyId> concernedBy(Policy policy) {
         Set<PolicyId> concerned = new LinkedHashSet<>();
-        policy.targets().forEach(target -> concerned.addAll(byWorkload.getOrDefault(target, Set.of())));
+        policy.targets().workloads().forEach(target -> concerned.addAll(byWorkload.getOrDefault(target, Set.of())));
         policy.keyClaims().forEach(claim -> concerned.addAll(byPrefix.overlapping(claim)));
         return concerned;
     }

@@ -61,15 +61,6 @@ public record PolicyPart(
                 minus(limits, other.limits));
     }
 
-    /** Both parts together; where both have an entry, this one's. */
-    public PolicyPart plus(PolicyPart other) {
-        return new PolicyPart(
-                sum(other.caches, caches),
-                sum(other.locks, locks),
-                sum(other.queues, queues),
-                sum(other.limits, limits));
-    }
-
     /** The part without the entries on the given clusters. */
     public PolicyPart notOn(Set<String> clusters) {
         return new PolicyPart(
@@ -107,11 +98,5 @@ public record PolicyPart(
         Map<String, E> rest = new TreeMap<>(entries);
         rest.keySet().removeAll(others.keySet());
         return rest;
-    }
-
-    private static <E> Map<String, E> sum(Map<String, E> entries, Map<String, E> stronger) {
-        Map<String, E> sum = new TreeMap<>(entries);
-        sum.putAll(stronger);
-        return sum;
     }
 }

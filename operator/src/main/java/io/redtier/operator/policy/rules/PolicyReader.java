@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redtier.crds.ClusterKind;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.values.ValueWarnings;
 import io.redtier.operator.policy.routes.Attachment;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.Policy.ClusterUse;
 import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
 import io.redtier.runtime.document.CacheEntry;
@@ -80,27 +80,19 @@ public final class PolicyReader {
         Targets targets = Targets.read(id, content.path("targetRefs"), new ArrayList<>());
         return new Policy(
                 id,
-                metadata.getUid(),
-                generation(metadata),
-                created(metadata),
-                metadata.getDeletionTimestamp() != null,
-                targets.workloads(),
-                targets.selectors(),
-                content.path("reportTopKeys").asBoolean(true),
-                null,
+                metadata(metadata),
+                targets,
+                RouteTargets.read(kind, content, new ArrayList<>()),
                 List.of(new ClusterUse("spec.clusterRef", cluster(id, content, content), Purpose.DEFAULT)),
                 PolicyPart.EMPTY,
-                Reason.QUOTA_EXCEEDED,
-                List.of(why),
-                List.of(),
-                false,
-                EmptyRequest.NONE,
-                RouteTargets.read(kind, content, new ArrayList<>()),
-                "");
+                new Policy.Validation(Accepted.QUOTA_EXCEEDED, List.of(why), List.of()),
+                new Policy.Options(content.path("reportTopKeys").asBoolean(true), null, false, EmptyRequest.NONE, ""));
     }
 
-    private static long generation(ObjectMeta metadata) {
-        return metadata.getGeneration() == null ? 0 : metadata.getGeneration();
+    private static Policy.Metadata metadata(ObjectMeta metadata) {
+        long generation = metadata.getGeneration() == null ? 0 : metadata.getGeneration();
+        return new Policy.Metadata(
+                metadata.getUid(), generation, created(metadata), metadata.getDeletionTimestamp() != null);
     }
 
     /** When it was made; one of which that is not known is the newest. */
@@ -124,25 +116,21 @@ public final class PolicyReader {
         }
         return new Policy(
                 id,
-                metadata.getUid(),
-                generation(metadata),
-                created(metadata),
-                metadata.getDeletionTimestamp() != null,
-                targets.workloads(),
-                targets.selectors(),
-                spec.path("reportTopKeys").asBoolean(true),
-                keyPrefix,
+                metadata(metadata),
+                targets,
+                attachment,
                 uses,
                 errors.isEmpty() ? part : PolicyPart.EMPTY,
-                errors.isEmpty() ? Reason.ACCEPTED : Reason.INVALID,
-                errors,
-                doubts(spec, part),
-                PolicyFragment.isSuspended(spec),
-                emptyRequest(kind, metadata),
-                attachment,
-                kind == PolicyKind.RATE_LIMIT && metadata.getAnnotations() != null
-                        ? metadata.getAnnotations().getOrDefault(QuotaRequest.ANNOTATION, "")
-                        : "");
+                new Policy.Validation(
+                        errors.isEmpty() ? Accepted.ACCEPTED : Accepted.INVALID, errors, doubts(spec, part)),
+                new Policy.Options(
+                        spec.path("reportTopKeys").asBoolean(true),
+                        keyPrefix,
+                        PolicyFragment.isSuspended(spec),
+                        emptyRequest(kind, metadata),
+                        kind == PolicyKind.RATE_LIMIT && metadata.getAnnotations() != null
+                                ? metadata.getAnnotations().getOrDefault(QuotaRequest.ANNOTATION, "")
+                                : ""));
     }
 
     private static List<String> doubts(JsonNode spec, PolicyPart part) {

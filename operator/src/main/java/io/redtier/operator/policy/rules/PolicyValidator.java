@@ -1,7 +1,7 @@
 package io.redtier.operator.policy.rules;
 
 import io.redtier.crds.ClusterKind;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.rules.Policy.ClusterUse;
 import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
 import io.redtier.runtime.document.ClusterEntry;
@@ -30,8 +30,10 @@ final class PolicyValidator {
 
     /** The first thing that is in the policy's way, or accepted. */
     static Acceptance validate(Policy policy, WorkloadInputs inputs, Collection<KeyClaim> held) {
-        if (!policy.errors().isEmpty()) {
-            return Acceptance.rejected(policy.refusal(), String.join("; ", policy.errors()));
+        if (!policy.validation().errors().isEmpty()) {
+            return Acceptance.rejected(
+                    policy.validation().refusal(),
+                    String.join("; ", policy.validation().errors()));
         }
         return first(policy, use -> missing(use, policy, inputs))
                 .or(() -> first(policy, use -> forbidden(use, policy, inputs)))
@@ -54,7 +56,7 @@ final class PolicyValidator {
         return Optional.of(
                 use.cluster().namespace().equals(policy.id().namespace())
                         ? Acceptance.rejected(
-                                Reason.CLUSTER_NOT_FOUND,
+                                Accepted.CLUSTER_NOT_FOUND,
                                 use.field() + ": " + use.cluster().described()
                                         + " does not exist; create it, or reference an existing one (kubectl" + " get "
                                         + use.cluster().kind().name().toLowerCase(Locale.ROOT) + " -A)")
@@ -70,7 +72,7 @@ final class PolicyValidator {
     /** The same whether there is one or not: what another namespace has is not for everybody to know. */
     private static Acceptance notAdmitted(ClusterUse use, Policy policy) {
         return Acceptance.rejected(
-                Reason.NOT_ALLOWED,
+                Accepted.NOT_ALLOWED,
                 use.field() + ": no " + use.cluster().described() + " allows policies from namespace "
                         + policy.id().namespace()
                         + "; ask its owner to allow the namespace in spec.access.allowedNamespaces, or"
@@ -90,27 +92,27 @@ final class PolicyValidator {
     }
 
     private static Optional<Acceptance> evicts(ClusterUse use, ClusterFacts cluster, String what, String entry) {
-        if (cluster.evictionPolicy() == null && !cluster.observed()) {
+        if (cluster.server().evictionPolicy() == null && !cluster.server().observed()) {
             return Optional.of(Acceptance.rejected(
-                    Reason.UNSAFE_EVICTION,
+                    Accepted.UNSAFE_EVICTION,
                     use.field() + ": " + use.cluster().described()
                             + " is unreachable, so it is unknown if it may evict " + what + "; see its conditions"));
         }
         return !cluster.evicts()
                 ? Optional.empty()
                 : Optional.of(Acceptance.rejected(
-                        Reason.UNSAFE_EVICTION,
+                        Accepted.UNSAFE_EVICTION,
                         use.field() + ": " + use.cluster().described() + " has memory policy "
-                                + cluster.evictionPolicy() + " and may evict " + what
+                                + cluster.server().evictionPolicy() + " and may evict " + what
                                 + "; set the policy to noeviction, or point the clusterRef of " + entry
                                 + " to a Redis with noeviction"));
     }
 
     private static Optional<Acceptance> forgets(ClusterUse use, ClusterFacts cluster, String what, String entry) {
-        boolean loses = Boolean.FALSE.equals(cluster.durable());
+        boolean loses = Boolean.FALSE.equals(cluster.server().durable());
         if (loses && use.cluster().kind() == ClusterKind.ExternalRedis) {
             return Optional.of(Acceptance.rejected(
-                    Reason.UNSAFE_EVICTION,
+                    Accepted.UNSAFE_EVICTION,
                     use.field() + ": " + use.cluster().described() + " has no append-only file and loses " + what
                             + " when it restarts; set appendonly yes there, or set its spec.declared.durable to true"
                             + " if it is durable in another way, or point the clusterRef of " + entry
@@ -119,7 +121,7 @@ final class PolicyValidator {
         return !loses
                 ? Optional.empty()
                 : Optional.of(Acceptance.rejected(
-                        Reason.UNSAFE_EVICTION,
+                        Accepted.UNSAFE_EVICTION,
                         use.field() + ": " + use.cluster().described() + " loses " + what
                                 + " when its pods restart; point the clusterRef of " + entry
                                 + " to a RedisCluster with persistence.mode AppendOnly and"
@@ -132,19 +134,19 @@ final class PolicyValidator {
             ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(lock.cluster()));
             if (lock.minReplicasAcked() > 0 && cluster.mode() == ClusterEntry.Mode.Cluster) {
                 return Optional.of(Acceptance.rejected(
-                        Reason.INVALID,
+                        Accepted.INVALID,
                         "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
                                 + " is not supported on " + cluster.id().described()
                                 + ", which is in Cluster mode; set it to 0, or use a RedisCluster in Sentinel"
                                 + " mode"));
             }
-            if (lock.minReplicasAcked() > cluster.replicas()) {
+            if (lock.minReplicasAcked() > cluster.server().replicas()) {
                 return Optional.of(Acceptance.rejected(
-                        Reason.INVALID,
+                        Accepted.INVALID,
                         "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
-                                + " is more than the " + cluster.replicas() + " replicas of "
+                                + " is more than the " + cluster.server().replicas() + " replicas of "
                                 + cluster.id().described() + ", so the lock could never be acquired; set it to at most "
-                                + cluster.replicas()
+                                + cluster.server().replicas()
                                 + (cluster.id().kind() == ClusterKind.RedisCluster
                                         ? ", or raise its spec.replicas"
                                         : ", or add replicas there")));
@@ -169,7 +171,7 @@ final class PolicyValidator {
                         policy,
                         KeyPrefixes.collision(open, winner).orElseThrow(),
                         winner.id().namespace().equals(policy.id().namespace()),
-                        "\"" + winner.keyPrefix() + "\" of the older " + winner.id()));
+                        "\"" + winner.options().keyPrefix() + "\" of the older " + winner.id()));
     }
 
     private static boolean isOfNamespace(String holder, Policy policy) {
@@ -179,8 +181,8 @@ final class PolicyValidator {
     /** @param named whether the other one may be named: policies of other namespaces are their own affair */
     private static Acceptance conflicted(Policy policy, ClusterId cluster, boolean named, String other) {
         return Acceptance.rejected(
-                Reason.CONFLICTED,
-                "spec.keyPrefix: \"" + policy.keyPrefix() + "\" overlaps "
+                Accepted.CONFLICTED,
+                "spec.keyPrefix: \"" + policy.options().keyPrefix() + "\" overlaps "
                         + (named ? other : "a prefix of another namespace") + " on " + cluster.described()
                         + "; neither prefix may start with the other, so use one such as \""
                         + policy.id().namespace() + "-" + policy.id().name() + ":\"");
@@ -203,7 +205,7 @@ final class PolicyValidator {
                     && !ServerRequirements.isQuota(
                             policy.part().limits().get(use.field().substring("spec.limits.".length())))) {
                 warnings.add(use.field() + ": " + use.cluster().described() + " has memory policy "
-                        + cluster.evictionPolicy()
+                        + cluster.server().evictionPolicy()
                         + " and may evict counters when its memory is full; for exact limits, use noeviction");
             }
         }

@@ -1,9 +1,9 @@
 package io.redtier.operator.policy.rules;
 
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.routes.RouteTables;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.GatewayEntry;
@@ -47,7 +47,7 @@ final class RouteDecisions {
         }
         return missing(policy, inputs).stream()
                 .findFirst()
-                .map(why -> Acceptance.rejected(Reason.TARGET_NOT_FOUND, "spec.targetRefs: " + why))
+                .map(why -> Acceptance.rejected(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + why))
                 .orElse(acceptance);
     }
 

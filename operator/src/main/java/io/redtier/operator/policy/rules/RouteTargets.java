@@ -25,7 +25,8 @@ final class RouteTargets {
     static Optional<RouteRef> route(JsonNode ref) {
         return RouteKind.of(ref.path("group").asText(), ref.path("kind").asText())
                 .filter(kind -> !ref.path("selector").isObject())
-                .map(kind -> new RouteRef(kind, ref.path("name").asText()));
+                .map(kind -> new RouteRef(
+                        kind, ref.path("name").asText(), ref.path("sectionName").asText("")));
     }
 
     /** Returns the attachment of a policy, and adds the problems of {@code spec.gateway} to {@code errors}. */

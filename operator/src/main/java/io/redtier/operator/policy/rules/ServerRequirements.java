@@ -1,7 +1,7 @@
 package io.redtier.operator.policy.rules;
 
 import io.redtier.crds.ClusterKind;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.rules.Policy.ClusterUse;
 import io.redtier.operator.policy.rules.Policy.ClusterUse.Purpose;
 import io.redtier.runtime.document.CacheEntry;
@@ -24,7 +24,7 @@ final class ServerRequirements {
         for (ClusterUse use : policy.uses()) {
             List<String> unknown = unknown(use, inputs);
             if (!unknown.isEmpty() && !isInEffect(use, inputs.publishedPart(policy.id()))) {
-                return Optional.of(Acceptance.rejected(Reason.UNSAFE_EVICTION, unknown.get(0)));
+                return Optional.of(Acceptance.rejected(Accepted.UNSAFE_EVICTION, unknown.get(0)));
             }
         }
         Map<String, LockEntry> changed = new TreeMap<>(policy.part().locks());
@@ -32,7 +32,7 @@ final class ServerRequirements {
         changed.entrySet().removeIf(lock -> waitsAsBefore(lock.getValue(), published.get(lock.getKey())));
         return withoutWait(changed, inputs).stream()
                 .findFirst()
-                .map(problem -> Acceptance.rejected(Reason.INVALID, problem));
+                .map(problem -> Acceptance.rejected(Accepted.INVALID, problem));
     }
 
     /** Returns the warnings for an accepted policy. */
@@ -44,7 +44,7 @@ final class ServerRequirements {
         new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
             ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(cache.cluster()));
             if (cache.readFrom() == CacheEntry.ReadFrom.PreferReplica
-                    && cluster.missingCommands().contains("ROLE")) {
+                    && cluster.server().missingCommands().contains("ROLE")) {
                 warnings.add("spec.caches." + name + ".readFrom: "
                         + cluster.id().described()
                         + " does not have the ROLE command, so all reads go to the primary; remove readFrom");
@@ -63,7 +63,8 @@ final class ServerRequirements {
         List<String> problems = new ArrayList<>();
         new TreeMap<>(locks).forEach((name, lock) -> {
             ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(lock.cluster()));
-            if (lock.minReplicasAcked() > 0 && cluster.missingCommands().contains("WAIT")) {
+            if (lock.minReplicasAcked() > 0
+                    && cluster.server().missingCommands().contains("WAIT")) {
                 problems.add("spec.locks." + name + ".minReplicasAcked: "
                         + cluster.id().described()
                         + " does not have the WAIT command, so the lock could never be acquired; set it to 0");
@@ -77,11 +78,12 @@ final class ServerRequirements {
         boolean needsDurability = use.purpose() == Purpose.QUEUE || use.purpose() == Purpose.WRITE_BEHIND;
         String subject = use.field() + ": " + use.cluster().described();
         List<String> unknown = new ArrayList<>();
-        if ((needsDurability || use.purpose() == Purpose.LOCK) && cluster.evictionPolicy() == null) {
+        if ((needsDurability || use.purpose() == Purpose.LOCK)
+                && cluster.server().evictionPolicy() == null) {
             unknown.add(subject + " does not report its eviction policy and may evict this entry's keys; if it never"
                     + " evicts keys, set its spec.declared.evictionPolicy to noeviction, or else use another Redis");
         }
-        if (needsDurability && cluster.durable() == null) {
+        if (needsDurability && cluster.server().durable() == null) {
             unknown.add(subject + " does not report whether it keeps its data when it restarts; if it does, set its"
                     + " spec.declared.durable to true, or else use another Redis");
         }
@@ -125,14 +127,16 @@ final class ServerRequirements {
                 + ": " + cluster.id().described();
         boolean external = cluster.id().kind() == ClusterKind.ExternalRedis;
         if (cluster.evicts()) {
-            warnings.add(start + " has memory policy " + cluster.evictionPolicy()
+            warnings.add(start + " has memory policy " + cluster.server().evictionPolicy()
                     + " and may evict the usage of a quota; use a Redis with noeviction");
         }
-        if (Boolean.FALSE.equals(cluster.durable())) {
+        if (Boolean.FALSE.equals(cluster.server().durable())) {
             warnings.add(start + " may lose the usage of a quota when it restarts; "
                     + (external ? "set appendonly yes there" : "set its persistence.mode to AppendOnly"));
         }
-        if (external && cluster.observed() && (cluster.durable() == null || cluster.evictionPolicy() == null)) {
+        if (external
+                && cluster.server().observed()
+                && (cluster.server().durable() == null || cluster.server().evictionPolicy() == null)) {
             warnings.add(start + " does not report whether it could evict or lose the usage of a quota; set its"
                     + " spec.declared");
         }

@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.rules;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -47,7 +47,7 @@ final class SourceMoves {
         return inputs.clusters().get(use.cluster()).source().promoted()
                 ? Optional.empty()
                 : Optional.of(Acceptance.rejected(
-                        Reason.WAITING_FOR_PROMOTION,
+                        Accepted.WAITING_FOR_PROMOTION,
                         use.field() + ": " + use.cluster().described()
                                 + " is a read-only copy; this change takes effect when it is promoted (kubectl redtier"
                                 + " promote " + use.cluster().objectName() + ")"));
@@ -72,7 +72,7 @@ final class SourceMoves {
                         .contains(source.text()))
                 .findFirst()
                 .map(other -> Acceptance.rejected(
-                        Reason.SOURCE_STILL_IN_USE,
+                        Accepted.SOURCE_STILL_IN_USE,
                         use.field() + ": " + other.id() + " still uses " + source.described()
                                 + "; move all of it too, because locks and jobs move only with all policies of "
                                 + PublishedNames.text(inputs.workload())));

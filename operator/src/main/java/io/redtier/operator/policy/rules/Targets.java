@@ -22,11 +22,16 @@ import java.util.regex.Pattern;
  * @param selectors labels of the pods of those that are of a kind which is not watched itself; only such as the API
  *     server takes
  */
-record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors) {
+public record Targets(List<Workload> workloads, Map<Workload, LabelSelector> selectors) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String APPS = "apps";
     private static final Set<String> WATCHED = Set.of("Deployment", "StatefulSet", "DaemonSet");
+
+    public Targets {
+        workloads = List.copyOf(workloads);
+        selectors = Map.copyOf(selectors);
+    }
 
     /** Reads {@code spec.targetRefs}; what is wrong is added to {@code errors}. */
     static Targets read(PolicyId policy, JsonNode refs, List<String> errors) {

@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
  * Everything that decides about the policies of one workload. Immutable as long as nobody changes what it was built of.
  *
  * @param workload which
- * @param workloadExists whether it does, if it is of a kind that is watched itself
- * @param podless those of {@code policies} that find it by its pods, and have never found one
  * @param policies those that are attached to it, in any order
  * @param clusters the RedisClusters that exist, of those that the policies or {@code published} name
  * @param neighbours every policy, of whatever workload, whose key prefix overlaps one of theirs on a RedisCluster that both
@@ -28,8 +26,7 @@ import java.util.stream.Collectors;
  */
 public record WorkloadInputs(
         Workload workload,
-        boolean workloadExists,
-        Set<PolicyId> podless,
+        Presence presence,
         List<Policy> policies,
         Map<ClusterId, ClusterFacts> clusters,
         Collection<Policy> neighbours,
@@ -37,27 +34,13 @@ public record WorkloadInputs(
         PolicyDocument published,
         NamespaceRoutes routes) {
 
-    /** Creates the inputs of a workload that is not a rate limit service. */
-    public WorkloadInputs(
-            Workload workload,
-            boolean workloadExists,
-            Set<PolicyId> podless,
-            List<Policy> policies,
-            Map<ClusterId, ClusterFacts> clusters,
-            Collection<Policy> neighbours,
-            Map<String, Map<String, String>> namespaceLabels,
-            PolicyDocument published) {
-        this(
-                workload,
-                workloadExists,
-                podless,
-                policies,
-                clusters,
-                neighbours,
-                namespaceLabels,
-                published,
-                NamespaceRoutes.NONE);
-    }
+    /**
+     * Whether the workload and its pods were found.
+     *
+     * @param workloadExists whether the workload exists, if it is of a kind that is watched itself
+     * @param podless the policies that find it by its pods, and have never found one
+     */
+    public record Presence(boolean workloadExists, Set<PolicyId> podless) {}
 
     /** Whether an existing cluster admits policies of a namespace. */
     public boolean admits(ClusterFacts cluster, String namespace) {
@@ -85,7 +68,7 @@ public record WorkloadInputs(
                 .withGateway(published.gateway())
                 .withGeneration(published.generation());
         return new WorkloadInputs(
-                workload, workloadExists, podless, policies, clusters, neighbours, namespaceLabels, believed, routes);
+                workload, presence, policies, clusters, neighbours, namespaceLabels, believed, routes);
     }
 
     /** Why {@code policy} does not find the workload; empty if it does. */
@@ -93,16 +76,16 @@ public record WorkloadInputs(
         if (RateLimitService.is(workload)) {
             return RouteDecisions.noneFound(policy, this);
         }
-        LabelSelector selector = policy.selectors().get(workload);
+        LabelSelector selector = policy.targets().selectors().get(workload);
         if (selector != null) {
-            return podless.contains(policy.id())
+            return presence.podless().contains(policy.id())
                     ? Optional.of("no pod in namespace " + workload.namespace() + " is known to have the labels of "
                             + PublishedNames.text(workload)
                             + "; start the workload, or correct the selector: the policy takes effect"
                             + " automatically once a pod matches")
                     : Optional.empty();
         }
-        return workloadExists
+        return presence.workloadExists()
                 ? Optional.empty()
                 : Optional.of(PublishedNames.text(workload)
                         + " does not exist; create it, or reference an existing workload: the policy takes"

@@ -1,9 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.InstancesDegraded;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.UnusableNode;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.stream.Collectors;
  * into their reports, so the message contains only well-formed names and addresses. Pure.
  */
 final class DegradedInstances {
-    static final String TYPE = "InstancesDegraded";
 
     private static final int NAMED = 3;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:\\[\\]-]{1,260}");
@@ -42,9 +42,7 @@ final class DegradedInstances {
         if (problems.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(StatusCondition.isTrue(
-                TYPE,
-                "RedisNodeUnusable",
+        return Optional.of(InstancesDegraded.REDIS_NODE_UNUSABLE.with(
                 problems.stream().limit(NAMED).collect(Collectors.joining("; "))
                         + (problems.size() > NAMED ? "; and " + (problems.size() - NAMED) + " more" : "")
                         + ". Check the Redis node, NetworkPolicies, and the instance's log"));

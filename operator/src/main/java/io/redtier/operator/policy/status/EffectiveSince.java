@@ -1,12 +1,12 @@
 package io.redtier.operator.policy.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.PublishedDocument;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.Resolution.Decision;
 import io.redtier.operator.policy.rules.Resolution.InForce;
-import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,8 +40,9 @@ record EffectiveSince(String revision, long generation, String time) {
         Optional<PublishedDocument> known = known(document, before);
         boolean same = before != null
                 && decision.inForce() == InForce.CURRENT
-                && Long.valueOf(policy.generation()).equals(before.getObservedGeneration())
-                && Conditions.find(before.getConditions(), PolicyStatuses.ACCEPTED)
+                && Long.valueOf(policy.metadata().generation()).equals(before.getObservedGeneration())
+                && Accepted.TYPE
+                        .findIn(before.getConditions())
                         .map(Condition::getStatus)
                         .filter("True"::equals)
                         .isPresent();

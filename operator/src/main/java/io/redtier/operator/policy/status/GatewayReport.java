@@ -1,5 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.PolicyConditions.GatewayConnected;
+import io.redtier.crds.conditions.PolicyConditions.ServiceReady;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RouteStatus;
@@ -9,9 +14,6 @@ import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.routes.RouteRef;
 import io.redtier.operator.policy.routes.RouteTables;
 import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.RouteEntry;
@@ -28,12 +30,6 @@ import java.util.stream.Stream;
  * @param result the publication for the rate limit service, which contains the policy
  */
 public record GatewayReport(Policy policy, PublishResult result, ServiceHealth health) {
-
-    public static final String SERVICE_READY = "ServiceReady";
-    static final String CONNECTED = "GatewayConnected";
-
-    /** The reason while the first pod starts, which needs no warning. */
-    public static final String NO_READY_PODS = "NoReadyPods";
 
     private static final String UNKNOWN_HOSTS =
             "; warning: requests for hosts that no targeted route has are not limited; add all hosts of the app to its route";
@@ -85,6 +81,7 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
         RouteStatus status = new RouteStatus();
         status.setKind(ref.kind().name());
         status.setName(ref.name());
+        status.setSectionName(ref.section().isEmpty() ? null : ref.section());
         status.setHosts(listed(entries, RouteEntry::hosts));
         status.setPaths(listed(
                 entries,
@@ -106,19 +103,12 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
     /** Returns the condition {@code Enforced}, which cannot be true or unknown while the service has no ready pod. */
     StatusCondition enforced(StatusCondition otherwise) {
         // The document keeps the limits of a policy whose routes are all missing, but they apply to no request.
-        if (PolicyStatuses.NOT_ACCEPTED.equals(otherwise.reason()) && entries().isEmpty()) {
-            return StatusCondition.isFalse(
-                    PolicyStatuses.ENFORCED,
-                    PolicyStatuses.NOT_ACCEPTED,
-                    "this policy is not in effect for any route; see the Accepted condition");
+        if (otherwise.is(Enforced.NOT_ACCEPTED) && entries().isEmpty()) {
+            return Enforced.NOT_ACCEPTED.with("this policy is not in effect for any route; see the Accepted condition");
         }
-        boolean followsReports =
-                otherwise.truth() != Truth.FALSE || PolicyStatuses.NOT_YET_LOADED.equals(otherwise.reason());
+        boolean followsReports = otherwise.truth() != Truth.FALSE || otherwise.is(Enforced.NOT_YET_LOADED);
         return health.readyPods() == 0 && followsReports
-                ? StatusCondition.isFalse(
-                        PolicyStatuses.ENFORCED,
-                        "ServiceNotReady",
-                        serviceReady().message())
+                ? Enforced.SERVICE_NOT_READY.with(serviceReady().message())
                 : otherwise;
     }
 
@@ -128,24 +118,16 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
 
     private StatusCondition serviceReady() {
         if (health.objectRejection().isPresent()) {
-            return StatusCondition.isFalse(
-                    SERVICE_READY,
-                    "ObjectRejected",
-                    "the API server rejects an object of the rate limit service: "
-                            + health.objectRejection().get());
+            return ServiceReady.OBJECT_REJECTED.with("the API server rejects an object of the rate limit service: "
+                    + health.objectRejection().get());
         }
         if (health.podRejection().isPresent()) {
-            return StatusCondition.isFalse(
-                    SERVICE_READY,
-                    "PodRejected",
-                    "the API server rejects pods of the rate limit service: "
-                            + health.podRejection().get());
+            return ServiceReady.POD_REJECTED.with("the API server rejects pods of the rate limit service: "
+                    + health.podRejection().get());
         }
         return health.readyPods() > 0
-                ? StatusCondition.isTrue(SERVICE_READY, "PodsReady", "the rate limit service has ready pods")
-                : StatusCondition.isFalse(
-                        SERVICE_READY,
-                        NO_READY_PODS,
+                ? ServiceReady.PODS_READY.with("the rate limit service has ready pods")
+                : ServiceReady.NO_READY_PODS.with(
                         "the rate limit service has no ready pod; if this lasts, run kubectl describe pods -n "
                                 + policy.id().namespace() + " -l redtier.io/component=" + RateLimitService.COMPONENT);
     }
@@ -161,33 +143,23 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
                 .min(String::compareTo)
                 .map(text ->
                         text.substring(0, Math.min(text.length(), ERROR_LENGTH)).replaceAll("\\p{Cntrl}", " "));
-        boolean wasConnected = Conditions.find(before == null ? null : before.getConditions(), CONNECTED)
-                .filter(condition -> "True".equals(condition.getStatus()))
-                .isPresent();
+        boolean wasConnected = before != null && GatewayConnected.TYPE.isTrueIn(before.getConditions());
         if (wasConnected
                 || calls.stream().anyMatch(instance -> instance.policies()
                         .contains(policy.id().source()))) {
-            return StatusCondition.isTrue(
-                    CONNECTED,
-                    "Called",
-                    "a gateway has called the rate limit service for this policy's routes"
-                            + error.map(text -> "; warning: a recent call was invalid: " + text)
-                                    .orElse(unknownHostChecks().orElse(0L) > 0 ? UNKNOWN_HOSTS : ""));
+            return GatewayConnected.CALLED.with("a gateway has called the rate limit service for this policy's routes"
+                    + error.map(text -> "; warning: a recent call was invalid: " + text)
+                            .orElse(unknownHostChecks().orElse(0L) > 0 ? UNKNOWN_HOSTS : ""));
         }
         if (error.isPresent()) {
-            return StatusCondition.isFalse(
-                    CONNECTED,
-                    "InvalidCalls",
+            return GatewayConnected.INVALID_CALLS.with(
                     "a gateway sends invalid calls to the rate limit service: " + error.get());
         }
-        return StatusCondition.isFalse(
-                CONNECTED,
-                "NoCallsYet",
-                "no gateway has called yet for this policy's routes"
-                        + (calls.stream().anyMatch(instance -> instance.unmatched() > 0)
-                                ? ", only for other hosts or paths"
-                                : "")
-                        + "; apply the output of kubectl redtier gateway "
-                        + policy.id().name() + " --for GATEWAY");
+        return GatewayConnected.NO_CALLS_YET.with("no gateway has called yet for this policy's routes"
+                + (calls.stream().anyMatch(instance -> instance.unmatched() > 0)
+                        ? ", only for other hosts or paths"
+                        : "")
+                + "; apply the output of kubectl redtier gateway "
+                + policy.id().name() + " --for GATEWAY");
     }
 }

@@ -1,8 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.CredentialsExposed;
+import io.redtier.crds.conditions.PolicyConditions.IssuerKeysUnavailable;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
@@ -19,8 +21,6 @@ import java.util.TreeMap;
 
 /** Conditions about the credentials and tokens that limits use. Each is present only while it applies. Pure. */
 final class IdentityWarnings {
-    static final String CREDENTIALS_EXPOSED = "CredentialsExposed";
-    static final String ISSUER_KEYS_UNAVAILABLE = "IssuerKeysUnavailable";
 
     private static final Set<String> CREDENTIAL_HEADERS =
             Set.of("authorization", "proxy-authorization", "x-api-key", "api-key", "apikey", "x-auth-token", "cookie");
@@ -42,9 +42,7 @@ final class IdentityWarnings {
         });
         return fields.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isTrue(
-                        CREDENTIALS_EXPOSED,
-                        "KeyPartNotSecret",
+                : Optional.of(CredentialsExposed.KEY_PART_NOT_SECRET.with(
                         "credentials appear unhashed in Redis keys and top keys; set secret: true in "
                                 + String.join(", ", fields)));
     }
@@ -78,9 +76,7 @@ final class IdentityWarnings {
                 .toList();
         return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isTrue(
-                        ISSUER_KEYS_UNAVAILABLE,
-                        "KeysNotLoaded",
+                : Optional.of(IssuerKeysUnavailable.KEYS_NOT_LOADED.with(
                         String.join("; ", problems) + ". Check spec.jwt.issuers and the pod's egress rules"));
     }
 

@@ -1,8 +1,9 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.PolicyPart;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.Features;
 import java.util.Collection;
 import java.util.Map;
@@ -34,11 +35,8 @@ final class OutdatedInstances {
                 }));
         return instances.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isFalse(
-                        PolicyStatuses.ENFORCED,
-                        PolicyStatuses.INSTANCES_TOO_OLD,
-                        "upgrade the Redtier library or sidecar of " + firstOf(instances) + ": too old to apply "
-                                + firstOf(entries)));
+                : Optional.of(Enforced.INSTANCES_TOO_OLD.with("upgrade the Redtier library or sidecar of "
+                        + firstOf(instances) + ": too old to apply " + firstOf(entries)));
     }
 
     private static Map<String, Set<String>> required(PolicyPart part) {

@@ -7,11 +7,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.policy.PolicyStatus;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.watch.PolicyIndexer;
-import io.redtier.operator.status.Conditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
@@ -70,12 +70,11 @@ public class PolicyProblemMetrics {
             return List.of();
         }
         return Stream.concat(
-                        Conditions.find(status.getConditions(), PolicyStatuses.ENFORCED).stream()
+                        Enforced.TYPE.findIn(status.getConditions()).stream()
                                 .filter(condition -> !"True".equals(condition.getStatus()))
                                 // The policies of a standby wait for as long as nothing is wrong.
-                                .filter(condition ->
-                                        !Reason.WAITING_FOR_PROMOTION.text().equals(condition.getReason())),
-                        Conditions.find(status.getConditions(), PolicyStatuses.NOT_INTERCEPTED).stream()
+                                .filter(condition -> !Enforced.WAITING_FOR_PROMOTION.matches(condition)),
+                        NotIntercepted.TYPE.findIn(status.getConditions()).stream()
                                 .filter(condition -> "True".equals(condition.getStatus())))
                 .toList();
     }

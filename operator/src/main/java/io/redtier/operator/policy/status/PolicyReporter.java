@@ -1,9 +1,18 @@
 package io.redtier.operator.policy.status;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.crds.conditions.ConditionCatalog;
+import io.redtier.crds.conditions.ConditionType;
+import io.redtier.crds.conditions.EventReason;
+import io.redtier.crds.conditions.EventReasons.PolicyEvent;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.policy.EmptiedStatus;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.EmptyRequest;
 import io.redtier.operator.policy.rules.Policy;
@@ -14,6 +23,7 @@ import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.policy.rules.QuotaRequest;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
+import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
@@ -24,6 +34,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -69,7 +80,8 @@ public class PolicyReporter {
                 + PublishedNames.configMap(document.workload())
                 + (reached.isEmpty() ? "" : " and on " + reached)
                 + (missing.isEmpty() ? "" : "; " + missing + " will receive it once it is reachable");
-        concerned(document, policies, before).forEach(policy -> normal(policy.id(), "PolicyPublished", message));
+        concerned(document, policies, before)
+                .forEach(policy -> normal(policy.id(), PolicyEvent.POLICY_PUBLISHED, message));
     }
 
     /**
@@ -86,34 +98,45 @@ public class PolicyReporter {
         return changed.isEmpty() ? policies : changed;
     }
 
-    /** A policy is not accepted, for a reason that it did not have before. */
-    public void rejected(HasMetadata policy, PolicyId id, String reason, String message) {
-        if (reason.equals(Reason.WAITING_FOR_PROMOTION.text())) {
-            events.normal(policy, reason, message);
-            return;
+    /** Records the Events for a change of a policy's conditions. {@code before} may be null. */
+    public void changed(
+            HasMetadata object, PolicyId id, List<String> warnings, List<Condition> before, List<Condition> after) {
+        List<Condition> newReasons = Conditions.withNewReason(before, after);
+        for (Condition condition : after) {
+            ConditionType type =
+                    ConditionCatalog.POLICY.type(condition.getType()).orElseThrow();
+            String message = condition.getMessage();
+            boolean newMessage = !type.findIn(before).map(Condition::getMessage).equals(Optional.of(message));
+            if (type == Accepted.TYPE && (newMessage || newReasons.contains(condition))) {
+                acceptance(object, id, condition, warnings);
+            } else if (type.bad() == Truth.TRUE) {
+                // The message of a warning lists the affected entries, so each change is news.
+                if (newMessage && !type.isInformational() && type.isTrueIn(after)) {
+                    events.record(object, type.asEvent(), message);
+                }
+            } else if (newReasons.contains(condition)) {
+                type.reason(condition.getReason())
+                        .flatMap(Reason::event)
+                        .ifPresent(reason -> events.record(object, reason, message));
+            }
         }
-        metrics.counter("redtier.policy.rejections", "kind", id.kind().text(), "reason", reason)
-                .increment();
-        boolean conflict = reason.equals(Reason.CONFLICTED.text());
-        events.warning(
-                policy,
-                conflict ? "PolicyConflict" : "PolicyRejected",
-                conflict ? message : "(" + reason + ") " + message);
     }
 
-    /** An accepted policy has a weakness. */
-    public void warned(HasMetadata policy, String warning) {
-        events.warning(policy, "UnsafeEviction", warning);
-    }
-
-    /** An accepted policy is not in force everywhere, for a reason that it did not have before. */
-    public void notEnforced(HasMetadata policy, String reason, String message) {
-        events.warning(policy, reason, message);
-    }
-
-    /** An accepted policy does not do all that it says; {@code reason} is the type of the condition that tells it. */
-    public void limited(HasMetadata policy, String reason, String message) {
-        events.warning(policy, reason, message);
+    private void acceptance(HasMetadata policy, PolicyId id, Condition accepted, List<String> warnings) {
+        String reason = accepted.getReason();
+        if (Accepted.ACCEPTED.matches(accepted)) {
+            warnings.forEach(warning -> events.record(policy, PolicyEvent.UNSAFE_EVICTION, warning));
+        } else if (Accepted.WAITING_FOR_PROMOTION.matches(accepted)) {
+            events.record(policy, PolicyEvent.WAITING_FOR_PROMOTION, accepted.getMessage());
+        } else {
+            metrics.counter("redtier.policy.rejections", "kind", id.kind().text(), "reason", reason)
+                    .increment();
+            boolean conflict = Accepted.CONFLICTED.matches(accepted);
+            events.record(
+                    policy,
+                    conflict ? PolicyEvent.POLICY_CONFLICT : PolicyEvent.POLICY_REJECTED,
+                    (conflict ? "" : "(" + reason + ") ") + accepted.getMessage());
+        }
     }
 
     /** A pod is evicted since it was started without its sidecar. */
@@ -121,7 +144,7 @@ public class PolicyReporter {
         String message = "evicted pod " + pod + " of " + PublishedNames.text(workload)
                 + ", which started without its sidecar; the replacement pod will get one";
         List<Policy> policies = watch.policiesOf(workload);
-        policies.forEach(policy -> normal(policy.id(), "PodEvicted", message));
+        policies.forEach(policy -> normal(policy.id(), PolicyEvent.POD_EVICTED, message));
         if (policies.isEmpty()) {
             LOG.info(message);
         }
@@ -137,7 +160,7 @@ public class PolicyReporter {
         watch.policiesOf(workload).forEach(policy -> {
             HasMetadata object = watch.object(policy.id());
             if (object != null) {
-                events.warning(object, PolicyStatuses.NOT_INTERCEPTED, message);
+                events.record(object, NotIntercepted.TYPE.asEvent(), message);
             }
         });
     }
@@ -148,7 +171,7 @@ public class PolicyReporter {
                 + user.cluster().described()
                 + "; their Redis user there is kept until they finish, at the latest until "
                 + most.truncatedTo(ChronoUnit.SECONDS);
-        policies(user).forEach(policy -> normal(policy.id(), "FormerRedisInUse", message));
+        policies(user).forEach(policy -> normal(policy.id(), PolicyEvent.FORMER_REDIS_IN_USE, message));
     }
 
     /** A user is taken away although something may need it. */
@@ -160,9 +183,9 @@ public class PolicyReporter {
         policies(user).forEach(policy -> {
             HasMetadata object = watch.object(policy.id());
             if (object != null) {
-                events.warning(
+                events.record(
                         object,
-                        "FormerRedisLeft",
+                        PolicyEvent.FORMER_REDIS_LEFT,
                         message + ". Jobs and changes pending there are processed once a policy with the same"
                                 + " keyPrefix references that Redis again");
             }
@@ -179,41 +202,36 @@ public class PolicyReporter {
 
     /** A person asked for it. */
     public void emptied(HasMetadata policy, EmptiedStatus emptied) {
-        events.normal(
+        events.record(
                 policy,
-                "CachesEmptied",
+                PolicyEvent.CACHES_EMPTIED,
                 "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + EmptyRequest.ANNOTATION
                         + "=" + emptied.getRequest());
     }
 
     /** Records a reset. The subject is named only if the policy allows subjects in its status. */
     public void quotaReset(HasMetadata policy, QuotaRequest request, boolean nameSubject) {
-        events.normal(
+        events.record(
                 policy,
-                "QuotaReset",
+                PolicyEvent.QUOTA_RESET,
                 "reset the usage of " + (nameSubject ? request.subject() : "a subject") + " in the limit "
                         + request.limit() + ", as requested by " + QuotaRequest.ANNOTATION);
     }
 
-    /** All live instances run what an accepted policy says. */
-    public void enforced(HasMetadata policy, String message) {
-        events.normal(policy, "PolicyEnforced", message);
-    }
-
     /** A policy is deleted although the API server refuses the document without it. */
     public void notRemoved(HasMetadata policy, Workload workload, Duration after, String words) {
-        events.warning(
+        events.record(
                 policy,
-                PolicyStatuses.PUBLISH_REFUSED,
+                Enforced.PUBLISH_REFUSED.asEvent(),
                 "gave up after " + after.toSeconds() + " s: the policy is still in the policy document of "
                         + PublishedNames.text(workload) + ", because the API server rejects the change: " + words);
     }
 
     /** A policy that is being deleted is out of the document of a workload. */
     public void removed(HasMetadata policy, Workload workload, boolean last) {
-        events.normal(
+        events.record(
                 policy,
-                "WorkloadPolicyRemoved",
+                PolicyEvent.WORKLOAD_POLICY_REMOVED,
                 last
                         ? "removed the last policy of " + PublishedNames.text(workload)
                                 + ": its ConfigMap is deleted, its Secret is deleted with its last Redis user,"
@@ -223,9 +241,9 @@ public class PolicyReporter {
 
     /** A policy is deleted although Redis still has the document. */
     public void gaveUp(HasMetadata policy, String key, Duration after, Map<ClusterId, String> problems) {
-        events.warning(
+        events.record(
                 policy,
-                "RedisKeyLeft",
+                PolicyEvent.REDIS_KEY_LEFT,
                 "gave up after " + after.toSeconds() + " s: the ConfigMap is deleted, but the key "
                         + key + " remains on "
                         + problems.entrySet().stream()
@@ -234,10 +252,10 @@ public class PolicyReporter {
                         + "; running instances keep using that policy document until they restart");
     }
 
-    private void normal(PolicyId id, String reason, String message) {
+    private void normal(PolicyId id, EventReason reason, String message) {
         HasMetadata object = watch.object(id);
         if (object != null) {
-            events.normal(object, reason, message);
+            events.record(object, reason, message);
         }
     }
 

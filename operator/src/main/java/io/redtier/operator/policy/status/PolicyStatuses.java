@@ -1,12 +1,14 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
+import io.redtier.crds.conditions.PolicyConditions.Enforced;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.InstancesStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.PublishedDocument;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.rules.Acceptance;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PublishedNames;
@@ -14,7 +16,7 @@ import io.redtier.operator.policy.rules.Resolution.Decision;
 import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.GitOpsConditions;
 import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.Workload;
 import java.time.Instant;
@@ -29,16 +31,6 @@ import java.util.stream.Collectors;
 
 /** Builds the status of a policy. Pure. */
 public final class PolicyStatuses {
-
-    public static final String ACCEPTED = "Accepted";
-    public static final String ENFORCED = "Enforced";
-    static final String NOT_ACCEPTED = "NotAccepted";
-    public static final String CLUSTER_NOT_READY = "ClusterNotReady";
-    public static final String PUBLISH_REFUSED = "PublishRefused";
-    static final String NOT_REPORTED = "NotReported";
-    public static final String NOT_YET_LOADED = "NotYetLoaded";
-    public static final String INSTANCES_TOO_OLD = "InstancesTooOld";
-    public static final String NOT_INTERCEPTED = "NotIntercepted";
 
     private PolicyStatuses() {}
 
@@ -82,7 +74,7 @@ public final class PolicyStatuses {
         Map<PublishResult, EffectiveSince> since = since(policy, decisions, before, now);
         List<PublishedDocument> documents = documents(since);
         PolicyStatus status = new PolicyStatus();
-        status.setObservedGeneration(policy.generation());
+        status.setObservedGeneration(policy.metadata().generation());
         status.setDocuments(documents);
         status.setRevision(documents.isEmpty() ? null : documents.get(0).getRevision());
         if (!documents.isEmpty()) {
@@ -104,9 +96,12 @@ public final class PolicyStatuses {
             UncachedValues.condition(policy, decisions.keySet()).ifPresent(conditions::add);
         }
         conditions.addAll(PolicyWarnings.of(policy, since.keySet()));
-        PolicyProgress.condition(conditions.get(0), conditions.get(1)).ifPresent(conditions::add);
-        status.setConditions(
-                Conditions.merge(before == null ? null : before.getConditions(), conditions, policy.generation(), now));
+        GitOpsConditions.ofPolicy(conditions).ifPresent(conditions::add);
+        status.setConditions(Conditions.merge(
+                before == null ? null : before.getConditions(),
+                conditions,
+                policy.metadata().generation(),
+                now));
         status.setDetails(Brief.details(conditions));
         return status;
     }
@@ -115,21 +110,20 @@ public final class PolicyStatuses {
     private static Optional<StatusCondition> notIntercepted(List<SidecarBypassCheck> bypasses) {
         return bypasses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isTrue(
-                        NOT_INTERCEPTED,
-                        bypasses.get(0).reason(),
-                        bypasses.stream().map(SidecarBypassCheck::message).collect(Collectors.joining("; "))));
+                : Optional.of(bypasses.get(0)
+                        .reason()
+                        .with(bypasses.stream().map(SidecarBypassCheck::message).collect(Collectors.joining("; "))));
     }
 
     private static StatusCondition accepted(Policy policy, Map<PublishResult, Decision> decisions) {
         if (decisions.isEmpty()) {
-            return StatusCondition.isFalse(ACCEPTED, policy.refusal().text(), String.join("; ", policy.errors()));
+            return policy.validation().condition();
         }
         for (Decision decision : decisions.values()) {
             Acceptance acceptance = decision.acceptance();
             if (!acceptance.isAccepted()) {
                 // What of it is in force nevertheless, the condition Enforced says.
-                return StatusCondition.isFalse(ACCEPTED, acceptance.reason().text(), acceptance.message());
+                return acceptance.reason().with(acceptance.message());
             }
         }
         Acceptance acceptance = decisions.values().iterator().next().acceptance();
@@ -137,10 +131,7 @@ public final class PolicyStatuses {
                 .flatMap(decision -> decision.acceptance().warnings().stream())
                 .distinct()
                 .collect(Collectors.joining("; "));
-        return StatusCondition.isTrue(
-                ACCEPTED,
-                Reason.ACCEPTED.text(),
-                acceptance.message() + (warnings.isEmpty() ? "" : "; warning: " + warnings));
+        return Accepted.ACCEPTED.with(acceptance.message() + (warnings.isEmpty() ? "" : "; warning: " + warnings));
     }
 
     private static String refusal(Map.Entry<PublishResult, Decision> entry, String words) {
@@ -158,63 +149,48 @@ public final class PolicyStatuses {
         boolean nothing = decisions.values().stream().allMatch(decision -> decision.inForce() == InForce.NOTHING);
         if (!decisions.isEmpty()
                 && decisions.values().stream()
-                        .allMatch(decision -> decision.acceptance().reason() == Reason.WAITING_FOR_PROMOTION)) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    Reason.WAITING_FOR_PROMOTION.text(),
+                        .allMatch(decision -> decision.acceptance().reason() == Accepted.WAITING_FOR_PROMOTION)) {
+            return Enforced.WAITING_FOR_PROMOTION.with(
                     (nothing ? "this policy is not in effect" : "an earlier version of this policy is in effect")
                             + " until the RedisCluster is promoted; see the Accepted condition");
         }
         if (nothing) {
-            return StatusCondition.isFalse(
-                    ENFORCED, NOT_ACCEPTED, "this policy is not in effect; see the Accepted condition");
+            return Enforced.NOT_ACCEPTED.with("this policy is not in effect; see the Accepted condition");
         }
         String refusals = decisions.entrySet().stream()
                 .flatMap(entry -> entry.getKey().refusal().stream().map(words -> refusal(entry, words)))
                 .collect(Collectors.joining("; "));
         if (!refusals.isEmpty()) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    PUBLISH_REFUSED,
+            return Enforced.PUBLISH_REFUSED.with(
                     refusals + ". Fix the cause of the rejection; the operator retries automatically");
         }
         Map<ClusterId, String> problems = new TreeMap<>(notReady);
         decisions.keySet().forEach(result -> problems.putAll(result.problems()));
         problems.keySet().retainAll(policy.clusters());
         if (!problems.isEmpty()) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    CLUSTER_NOT_READY,
-                    problems.entrySet().stream()
-                            .map(problem -> problem.getKey().described() + ": " + problem.getValue())
-                            .collect(Collectors.joining("; ")));
+            return Enforced.CLUSTER_NOT_READY.with(problems.entrySet().stream()
+                    .map(problem -> problem.getKey().described() + ": " + problem.getValue())
+                    .collect(Collectors.joining("; ")));
         }
         String earlier = decisions.entrySet().stream()
                 .filter(entry -> entry.getValue().inForce() == InForce.EARLIER)
                 .map(entry -> PublishedNames.text(entry.getKey().workload()))
                 .collect(Collectors.joining(", "));
         if (!earlier.isEmpty()) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    NOT_ACCEPTED,
-                    "an earlier version of this policy is in effect for " + earlier
-                            + "; see the Accepted condition for why this version is not");
+            return Enforced.NOT_ACCEPTED.with("an earlier version of this policy is in effect for " + earlier
+                    + "; see the Accepted condition for why this version is not");
         }
         String nowhere = decisions.entrySet().stream()
                 .filter(entry -> entry.getValue().inForce() == InForce.NOTHING)
                 .map(entry -> PublishedNames.text(entry.getKey().workload()))
                 .collect(Collectors.joining(", "));
         if (!nowhere.isEmpty()) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    NOT_ACCEPTED,
+            return Enforced.NOT_ACCEPTED.with(
                     "this policy is not in effect for " + nowhere + "; see the Accepted condition");
         }
         if (decisions.values().stream()
                 .anyMatch(decision -> !decision.acceptance().isAccepted())) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    NOT_ACCEPTED,
+            return Enforced.NOT_ACCEPTED.with(
                     "this policy is in effect only for the routes in status.gateway.routes; see the Accepted condition");
         }
         return OutdatedInstances.condition(policy.part(), since.keySet()).orElseGet(() -> reported(since));
@@ -230,34 +206,25 @@ public final class PolicyStatuses {
                     .put(PublishedNames.text(result.workload()) + " (revision " + since.revision() + ")", progress);
         });
         if (!incomplete.isEmpty()) {
-            return StatusCondition.isFalse(
-                    ENFORCED,
-                    NOT_YET_LOADED,
-                    incomplete.entrySet().stream()
-                            .map(entry -> entry.getValue().loaded() + " of "
-                                    + entry.getValue().total() + " instances of " + entry.getKey()
-                                    + " have loaded the policy: "
-                                    + String.join("; ", entry.getValue().lagging()))
-                            .collect(Collectors.joining(". ")));
+            return Enforced.NOT_YET_LOADED.with(incomplete.entrySet().stream()
+                    .map(entry -> entry.getValue().loaded() + " of "
+                            + entry.getValue().total() + " instances of " + entry.getKey()
+                            + " have loaded the policy: "
+                            + String.join("; ", entry.getValue().lagging()))
+                    .collect(Collectors.joining(". ")));
         }
         if (!silent.isEmpty()) {
-            return StatusCondition.isUnknown(
-                    ENFORCED,
-                    NOT_REPORTED,
-                    "no instance of " + String.join(", ", silent.keySet())
-                            + " is reporting. To report, an instance must use the Redtier library, mount the"
-                            + " policy document and reach its Redis");
+            return Enforced.NOT_REPORTED.with("no instance of " + String.join(", ", silent.keySet())
+                    + " is reporting. To report, an instance must use the Redtier library, mount the"
+                    + " policy document and reach its Redis");
         }
-        return StatusCondition.isTrue(
-                ENFORCED,
-                ENFORCED,
-                complete.entrySet().stream()
-                        .map(entry -> "in effect in "
-                                + (entry.getValue().total() == 1
-                                        ? "the only instance"
-                                        : "all " + entry.getValue().total() + " instances")
-                                + " of " + entry.getKey())
-                        .collect(Collectors.joining(", ")));
+        return Enforced.ENFORCED.with(complete.entrySet().stream()
+                .map(entry -> "in effect in "
+                        + (entry.getValue().total() == 1
+                                ? "the only instance"
+                                : "all " + entry.getValue().total() + " instances")
+                        + " of " + entry.getKey())
+                .collect(Collectors.joining(", ")));
     }
 
     private static EnforcementProgress effect(PublishResult result, EffectiveSince since) {

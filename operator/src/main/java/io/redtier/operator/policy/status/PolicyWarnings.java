@@ -1,13 +1,16 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.ClientsCountAsOne;
+import io.redtier.crds.conditions.PolicyConditions.PathsNeverMatch;
+import io.redtier.crds.conditions.PolicyConditions.Suspended;
+import io.redtier.crds.conditions.SharedConditions.DoubtfulValues;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.routes.RateLimitService;
 import io.redtier.operator.policy.rules.ForeignPaths;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.rules.PublishedNames;
-import io.redtier.operator.status.DoubtfulValues;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
@@ -22,35 +25,21 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Conditions that say what a policy does not do although it is accepted; they are there while that is so. Pure. */
-public final class PolicyWarnings {
-    static final String PATHS_NEVER_MATCH = "PathsNeverMatch";
-    static final String CLIENTS_COUNT_AS_ONE = "ClientsCountAsOne";
-    public static final String SUSPENDED = "Suspended";
-
-    /** All types, for those who tell of them. */
-    public static final List<String> TYPES = List.of(
-            DoubtfulValues.TYPE,
-            SUSPENDED,
-            PATHS_NEVER_MATCH,
-            CLIENTS_COUNT_AS_ONE,
-            DegradedInstances.TYPE,
-            IdentityWarnings.CREDENTIALS_EXPOSED,
-            IdentityWarnings.ISSUER_KEYS_UNAVAILABLE);
+final class PolicyWarnings {
 
     private static final int NAMED = 5;
-    private static final String FOREIGN_SYNTAX = "ForeignSyntax";
-    private static final String PROXY_NOT_TRUSTED = "ProxyNotTrusted";
 
     private PolicyWarnings() {}
 
     /** @param publishResults those that it has a part in */
     static List<StatusCondition> of(Policy policy, Collection<PublishResult> publishResults) {
         List<StatusCondition> warnings = new ArrayList<>();
-        DoubtfulValues.condition(policy.doubts()).ifPresent(warnings::add);
-        if (policy.suspended()) {
-            warnings.add(StatusCondition.isTrue(
-                    SUSPENDED,
-                    "SpecSuspend",
+        if (!policy.validation().doubts().isEmpty()) {
+            warnings.add(DoubtfulValues.CORRECT_THE_SPEC.with(
+                    String.join("; ", policy.validation().doubts())));
+        }
+        if (policy.options().suspended()) {
+            warnings.add(Suspended.SPEC_SUSPEND.with(
                     policy.id().kind() == PolicyKind.CACHE
                             ? "spec.suspend is true: wherever Enforced reports the policy in effect, every"
                                     + " read goes to its loader or the app; locks and queues keep working. Set"
@@ -85,9 +74,7 @@ public final class PolicyWarnings {
         });
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isTrue(
-                        PATHS_NEVER_MATCH,
-                        FOREIGN_SYNTAX,
+                : Optional.of(PathsNeverMatch.FOREIGN_SYNTAX.with(
                         found.stream().limit(NAMED).collect(Collectors.joining("; "))
                                 + (found.size() > NAMED ? "; and " + (found.size() - NAMED) + " more" : "")));
     }
@@ -130,10 +117,9 @@ public final class PolicyWarnings {
             return Optional.empty();
         }
         // Whoever forges the header is named as well, and addresses of clients may have to be kept out.
-        String where = policy.topKeys() ? " (" + proxies.first() + (proxies.size() > 1 ? " and others)" : ")") : "";
-        return Optional.of(StatusCondition.isTrue(
-                CLIENTS_COUNT_AS_ONE,
-                PROXY_NOT_TRUSTED,
+        String where =
+                policy.options().topKeys() ? " (" + proxies.first() + (proxies.size() > 1 ? " and others)" : ")") : "";
+        return Optional.of(ClientsCountAsOne.PROXY_NOT_TRUSTED.with(
                 limits + ": clients of " + String.join(", ", workloads) + " behind an untrusted proxy" + where
                         + " count as one client. If the proxy is yours, add its network to "
                         + String.join(" and ", settings)));

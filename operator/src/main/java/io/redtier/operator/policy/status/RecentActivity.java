@@ -52,10 +52,11 @@ final class RecentActivity {
                 }
             }));
             List<CacheStatus> caches = new ArrayList<>();
-            counts.forEach((name, count) -> caches.add(cache(name, count, shown.topKeys())));
+            counts.forEach((name, count) ->
+                    caches.add(cache(name, count, shown.options().topKeys())));
             List<CacheStatus> earlier = before == null ? null : before.getCaches();
             status.setCaches(settled(
-                    shown.topKeys() ? earlier : withoutHotKeys(earlier),
+                    shown.options().topKeys() ? earlier : withoutHotKeys(earlier),
                     caches,
                     CacheStatus::getLastReported,
                     CacheStatus::setLastReported,
@@ -69,10 +70,11 @@ final class RecentActivity {
                 }
             }));
             List<LimitStatus> limits = new ArrayList<>();
-            counts.forEach((name, count) -> limits.add(limit(name, count, shown.topKeys())));
+            counts.forEach((name, count) ->
+                    limits.add(limit(name, count, shown.options().topKeys())));
             List<LimitStatus> earlier = before == null ? null : before.getLimits();
             status.setLimits(settled(
-                    shown.topKeys() ? earlier : withoutKeys(earlier),
+                    shown.options().topKeys() ? earlier : withoutKeys(earlier),
                     limits,
                     LimitStatus::getLastReported,
                     LimitStatus::setLastReported,

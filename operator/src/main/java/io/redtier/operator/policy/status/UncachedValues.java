@@ -1,8 +1,9 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.ValuesNotCached;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.status.StatusCondition;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,6 @@ import java.util.stream.Collectors;
 
 /** Tells the owner of a CachePolicy which results the application does not cache, and why. Pure. */
 public final class UncachedValues {
-    public static final String VALUES_NOT_CACHED = "ValuesNotCached";
-    static final String NOT_STORABLE = "NotStorable";
 
     private static final int MAX_CACHES = 5;
     /** Instances write their reports themselves, so the length is not trusted. */
@@ -38,9 +37,7 @@ public final class UncachedValues {
                 .map(UncachedValues::sentence)
                 .collect(Collectors.joining(" "));
         int more = reasons.size() - MAX_CACHES;
-        return Optional.of(StatusCondition.isTrue(
-                VALUES_NOT_CACHED,
-                NOT_STORABLE,
+        return Optional.of(ValuesNotCached.NOT_STORABLE.with(
                 more > 0 ? message + " The application's log names " + more + " more." : message));
     }
 

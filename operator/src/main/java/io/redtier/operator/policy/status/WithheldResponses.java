@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.PolicyConditions.ResponsesNotCached;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import java.util.Collection;
 import java.util.List;
@@ -20,9 +20,6 @@ import java.util.stream.Collectors;
  */
 public final class WithheldResponses {
 
-    public static final String RESPONSES_NOT_CACHED = "ResponsesNotCached";
-    static final String NOT_MARKED = "NotMarkedByApp";
-
     private WithheldResponses() {}
 
     /**
@@ -36,16 +33,14 @@ public final class WithheldResponses {
             Policy policy, Collection<PublishResult> publishResults, PolicyStatus before) {
         Set<String> undecided = undecided(policy);
         boolean known = before != null
-                && Conditions.find(before.getConditions(), RESPONSES_NOT_CACHED).isPresent();
+                && ResponsesNotCached.TYPE.findIn(before.getConditions()).isPresent();
         if (undecided.isEmpty() || !known && !isReported(undecided, publishResults)) {
             return Optional.empty();
         }
         List<String> fields = undecided.stream()
                 .map(cache -> "spec.caches." + cache + ".http.cacheMode")
                 .toList();
-        return Optional.of(StatusCondition.isTrue(
-                RESPONSES_NOT_CACHED,
-                NOT_MARKED,
+        return Optional.of(ResponsesNotCached.NOT_MARKED_BY_APP.with(
                 "responses to requests with cookies are not cached. If all users may share them, send"
                         + " Cache-Control: public from the app, or set All in " + String.join(" and ", fields)
                         + "; if not, set Anonymous"));

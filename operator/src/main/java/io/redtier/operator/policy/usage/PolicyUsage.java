@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.usage;
 
+import io.redtier.crds.conditions.SharedConditions.BudgetExceeded;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.usage.PolicyUsageStatus;
 import io.redtier.operator.policy.model.ClusterObject;
@@ -7,7 +9,6 @@ import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.LatestUsage;
@@ -48,7 +49,7 @@ public class PolicyUsage {
                         .filter(shown -> id.text().equals(shown.getCluster()))
                         .findFirst();
         // The keys of limits are all small, and their names identify clients.
-        boolean keyNames = policy.topKeys() && policy.id().kind() == PolicyKind.CACHE;
+        boolean keyNames = policy.options().topKeys() && policy.id().kind() == PolicyKind.CACHE;
         Optional<ClusterUsage> usage = latest.get(cluster.object());
         if (usage.isPresent()) {
             return PolicyUsageStatuses.of(
@@ -73,9 +74,7 @@ public class PolicyUsage {
                 .collect(Collectors.joining(" and of "));
         return budgets.isEmpty()
                 ? Optional.empty()
-                : Optional.of(StatusCondition.isTrue(
-                        Budgets.EXCEEDED,
-                        Budgets.REASON,
+                : Optional.of(BudgetExceeded.NAMESPACE_OVER_BUDGET.with(
                         "caches store no new values: namespace " + namespace + " exceeds its memory budget of "
                                 + budgets + ". Find the cause with kubectl redtier top"));
     }

@@ -3,6 +3,7 @@ package io.redtier.operator.policy.usage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.ClusterObject;
@@ -36,7 +37,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -110,17 +110,9 @@ public class UsageMonitor {
 
     private static ExecutorService pool(String name) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
+                WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
-    }
-
-    private static ThreadFactory daemons(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     /** The progress of one Redis. */
@@ -139,7 +131,8 @@ public class UsageMonitor {
 
     /** One term as the leader. Only the scheduler's thread touches its state, until it is closed. */
     private final class Run {
-        private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(daemons("usage"));
+        private final ScheduledExecutorService scheduler =
+                Executors.newSingleThreadScheduledExecutor(new DaemonThreads("usage"));
         private final ExecutorService workers = pool("usage-sampler");
 
         /** Any tenant can name slow servers. They must not delay the budgets of RedisClusters. */

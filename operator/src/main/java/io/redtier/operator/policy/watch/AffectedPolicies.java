@@ -102,7 +102,7 @@ final class AffectedPolicies {
         ids.stream()
                 .map(book::get)
                 .filter(Objects::nonNull)
-                .flatMap(policy -> policy.targets().stream())
+                .flatMap(policy -> policy.targets().workloads().stream())
                 .distinct()
                 .forEach(results::forget);
         ids.forEach(id -> Optional.ofNullable(listeners.get(id.kind())).ifPresent(listener -> listener.accept(id)));

@@ -2,11 +2,11 @@ package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.operator.OwnerReferences;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class Installation {
                             .inNamespace(namespace)
                             .withName(ROLE)
                             .get();
-            return Optional.ofNullable(found).map(Installation::reference);
+            return Optional.ofNullable(found).map(OwnerReferences::to);
         } catch (KubernetesClientException e) {
             // The rights are those of an earlier chart, or somebody else's.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
@@ -68,14 +68,5 @@ public final class Installation {
             }
             throw e;
         }
-    }
-
-    private static OwnerReference reference(HasMetadata owner) {
-        return new OwnerReferenceBuilder()
-                .withApiVersion(owner.getApiVersion())
-                .withKind(owner.getKind())
-                .withName(owner.getMetadata().getName())
-                .withUid(owner.getMetadata().getUid())
-                .build();
     }
 }

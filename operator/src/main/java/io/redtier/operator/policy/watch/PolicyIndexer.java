@@ -72,7 +72,7 @@ public final class PolicyIndexer {
                         .map(why -> PolicyReader.unread(id.kind(), now.getMetadata(), spec(now), why))
                         .orElseGet(() -> resolve(now)));
         if (before != null) {
-            before.selectors().forEach(release);
+            before.targets().selectors().forEach(release);
         }
         return concerned;
     }

@@ -190,7 +190,7 @@ public class PolicyWatch {
 
     private boolean isSelected(Workload workload, LabelSelector selector) {
         return book.ofWorkload(workload).stream()
-                .anyMatch(policy -> selector.equals(policy.selectors().get(workload)));
+                .anyMatch(policy -> selector.equals(policy.targets().selectors().get(workload)));
     }
 
     /** Stops watching. */

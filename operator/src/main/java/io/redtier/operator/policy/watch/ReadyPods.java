@@ -8,8 +8,10 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redtier.runtime.document.Workload;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,10 +63,18 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
                 .orElse(List.of());
     }
 
+    /** Lists the scheduled pods of a workload by host name, which is the default name of their instances. */
+    public Map<String, Pod> byHostName(Workload workload) {
+        return all(workload).stream()
+                .filter(pod -> pod.getSpec().getNodeName() != null)
+                .collect(Collectors.toMap(ReadyPods::hostName, pod -> pod, (first, second) -> first));
+    }
+
     /** Where the workload itself is not watched, its policies say how to find its pods. */
     private Optional<Count> selected(Workload workload) {
         return watch.policiesOf(workload).stream()
-                .flatMap(policy -> Stream.ofNullable(policy.selectors().get(workload)))
+                .flatMap(
+                        policy -> Stream.ofNullable(policy.targets().selectors().get(workload)))
                 .findFirst()
                 .map(selector -> new Count(Integer.MAX_VALUE, selector));
     }

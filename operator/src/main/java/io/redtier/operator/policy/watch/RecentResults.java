@@ -79,8 +79,10 @@ public final class RecentResults {
     }
 
     private static Optional<PublishResult> after(PublishResult result, Duration age) {
-        boolean isDue =
-                result.again().filter(again -> age.compareTo(again) >= 0).isPresent();
+        boolean isDue = result.recheck()
+                .after()
+                .filter(again -> age.compareTo(again) >= 0)
+                .isPresent();
         return age.isNegative() || age.compareTo(LASTS) >= 0 || isDue
                 ? Optional.empty()
                 : Optional.of(result.sooner(age.minus(ROUNDING)));

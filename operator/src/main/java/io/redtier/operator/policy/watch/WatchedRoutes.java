@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -44,6 +45,7 @@ public final class WatchedRoutes {
     private final Map<Source, RouteInformer> informers = new HashMap<>();
     private final Map<Source, Set<String>> users = new HashMap<>();
     private final Set<String> awaitingCrd = ConcurrentHashMap.newKeySet();
+    private final Map<String, NamespaceRoutes> latest = new ConcurrentHashMap<>();
 
     /** @param changed told of each rate limit service whose routes may have changed; called from the watching threads */
     WatchedRoutes(KubernetesClient client, WatchScope scope, PolicySettings settings, Consumer<Workload> changed) {
@@ -83,7 +85,14 @@ public final class WatchedRoutes {
         } else {
             awaitingCrd.add(namespace);
         }
-        return new NamespaceRoutes(namespace, routes, unavailable);
+        NamespaceRoutes found = new NamespaceRoutes(namespace, routes, unavailable);
+        latest.compute(namespace, (key, before) -> kinds.isEmpty() ? null : found);
+        return found;
+    }
+
+    /** Returns the result of the last {@link #read} for a namespace whose policies target routes. */
+    public Optional<NamespaceRoutes> latest(String namespace) {
+        return Optional.ofNullable(latest.get(namespace));
     }
 
     /** Returns whether a policy of the namespace targets a kind whose CRD was missing at the last {@link #read}. */
@@ -153,5 +162,6 @@ public final class WatchedRoutes {
         }
         running.forEach(RouteInformer::close);
         awaitingCrd.clear();
+        latest.clear();
     }
 }

@@ -9,14 +9,13 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.FieldOwnership;
 import io.redtier.operator.Labels;
+import io.redtier.operator.OwnerReferences;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.RandomPassword;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.migration.follow.AdoptedSource;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
-import io.redtier.operator.rediscluster.resources.OwnedMetadata;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 
 /** Builds the JSON merge patches of an adoption. Each fails if the object has changed since it was read. Stateless. */
@@ -39,7 +38,7 @@ final class AdoptionPatch {
         String name = object.getMetadata().getName();
         ObjectNode patch = conditional(object);
         ObjectNode metadata = patch.withObjectProperty("metadata");
-        metadata.set("ownerReferences", JSON.valueToTree(List.of(OwnedMetadata.owner(cluster))));
+        metadata.set("ownerReferences", JSON.valueToTree(List.of(OwnerReferences.to(cluster))));
         FieldOwnership.transfer(object, manager(object, cluster, workflowManager))
                 .ifPresent(entries -> metadata.set("managedFields", JSON.valueToTree(entries)));
 
@@ -51,9 +50,7 @@ final class AdoptionPatch {
         } else if (object instanceof Secret && name.equals(ClusterNames.usersSecret(cluster)) && found.isCopy()) {
             // Addresses are reused, so replicas and sentinels must be unable to log in to the pods of the original.
             for (Owner owner : Owner.values()) {
-                byte[] password = RandomPassword.next().getBytes(StandardCharsets.UTF_8);
-                patch.withObjectProperty("data")
-                        .put(owner.key(), Base64.getEncoder().encodeToString(password));
+                patch.withObjectProperty("data").put(owner.key(), SecretData.encode(RandomPassword.next()));
             }
         }
         return patch.toString();

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.SourceSpec;
 import io.redtier.operator.migration.PromotionRecord;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -76,7 +77,9 @@ record AdoptionRecord(String uid, long at, Map<String, String> voided) {
     void removeRequests(RedisCluster cluster) {
         for (String request : withRemainingRequests(cluster).voided().keySet()) {
             if (request.equals(PROMOTE)) {
-                cluster.getSpec().getSource().setPromote(null);
+                RedisClusterSpec spec = Serialization.clone(cluster.getSpec());
+                spec.getSource().setPromote(null);
+                cluster.setSpec(spec);
             } else {
                 cluster.getMetadata().getAnnotations().remove(request);
             }

@@ -2,17 +2,18 @@ package io.redtier.operator.rediscluster.adoption;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.FeatureConditions.PasswordSecretsAllowed;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RestoredStatus;
-import io.redtier.operator.acl.PasswordConsent;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
 import io.redtier.operator.rediscluster.model.UpgradeRecord;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.GitOpsConditions;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -23,14 +24,14 @@ import java.util.Optional;
 final class AdoptionStatus {
 
     /** Conditions without this one would mark the RedisCluster as exempt from the opt-in label. */
-    private static final StatusCondition SECRETS_UNCHECKED = StatusCondition.isUnknown(
-            PasswordConsent.TYPE, "Adopting", "the Secrets in spec.auth are checked after the adoption");
+    private static final StatusCondition SECRETS_UNCHECKED =
+            PasswordSecretsAllowed.ADOPTING.with("the Secrets in spec.auth are checked after the adoption");
 
     private AdoptionStatus() {}
 
     /** Returns the status of a RedisCluster that cannot adopt its objects. */
-    static RedisClusterStatus blocked(RedisCluster cluster, String reason, String message, Instant now) {
-        StatusCondition ready = StatusCondition.isFalse("Ready", reason, message);
+    static RedisClusterStatus blocked(RedisCluster cluster, String message, Instant now) {
+        StatusCondition ready = Ready.ADOPTION_BLOCKED.with(message);
         List<StatusCondition> conditions = new ArrayList<>(List.of(ready, SECRETS_UNCHECKED));
         GitOpsConditions.of(Optional.of(ready), Optional.empty()).ifPresent(conditions::add);
         MeshMembership.condition(cluster).ifPresent(conditions::add);

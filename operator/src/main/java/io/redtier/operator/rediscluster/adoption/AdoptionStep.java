@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -34,7 +36,6 @@ public final class AdoptionStep {
 
     private static final Logger LOG = Logger.getLogger(AdoptionStep.class);
 
-    private static final String BLOCKED = "AdoptionBlocked";
     private static final String ADOPTED_BY = "redtier.io/adopted-by";
 
     private static final Duration SOON = Duration.ofMillis(200);
@@ -115,7 +116,7 @@ public final class AdoptionStep {
                 return failed(object, found, e);
             }
         }
-        events.normal(cluster, "Adopted", "adopted the existing objects that had no owner");
+        events.record(cluster, ClusterEvent.ADOPTED, "adopted the existing objects that had no owner");
         return Optional.of(Outcome.WAIT);
     }
 
@@ -143,10 +144,10 @@ public final class AdoptionStep {
     }
 
     private Outcome block(RedisCluster cluster, String message) {
-        events.warning(cluster, BLOCKED, message);
+        events.record(cluster, Ready.ADOPTION_BLOCKED.asEvent(), message);
         return new Outcome(
                 Optional.of(WHILE_BLOCKED),
-                Optional.of(AdoptionStatus.blocked(cluster, BLOCKED, message, clock.instant()))
+                Optional.of(AdoptionStatus.blocked(cluster, message, clock.instant()))
                         .filter(status -> !status.equals(cluster.getStatus())));
     }
 
@@ -183,9 +184,9 @@ public final class AdoptionStep {
         // Nobody removes the annotations after use, so they are reported only during the adoption.
         remaining.voided().keySet().stream()
                 .filter(request -> request.equals(AdoptionRecord.PROMOTE) || !found.hasOwnConfiguration())
-                .forEach(request -> events.warning(
+                .forEach(request -> events.record(
                         found.cluster(),
-                        "RequestIgnored",
+                        ClusterEvent.REQUEST_IGNORED,
                         request + " is ignored because it was set before this RedisCluster was restored or re-created;"
                                 + " to repeat the request, remove it and set it again"));
         remaining.removeRequests(found.cluster());

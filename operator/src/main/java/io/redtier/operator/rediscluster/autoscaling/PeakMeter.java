@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.autoscaling;
 import io.redtier.crds.rediscluster.PeakStatus;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Keeps the highest loads of each day, of what nodes say once a minute. Thread-safe. */
+@Singleton
 public final class PeakMeter {
 
     /** Shorter peaks are nobody's reason for another size. */

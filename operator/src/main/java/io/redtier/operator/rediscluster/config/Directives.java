@@ -91,6 +91,13 @@ final class Directives {
         all.put("stream-node-max-entries", "100");
         all.put("tcp-keepalive", "300");
         all.put("timeout", "0");
+        all.put("tls-ciphers", "");
+        all.put("tls-ciphersuites", "");
+        all.put("tls-prefer-server-ciphers", "no");
+        all.put("tls-protocols", "");
+        all.put("tls-session-cache-size", "20480");
+        all.put("tls-session-cache-timeout", "300");
+        all.put("tls-session-caching", "yes");
         all.put("tracking-table-max-keys", "1000000");
         return all;
     }

@@ -11,14 +11,11 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.sharding.SourceLayout;
+import io.redtier.runtime.protocol.Sha256;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -174,13 +171,7 @@ public final class RedisConf {
 
     /** Changes whenever that part of {@link #render} does which running nodes don't take. */
     public static String checksum(RedisCluster cluster) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(fixed(cluster).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Sha256.hex(fixed(cluster), 8);
     }
 
     /** How Redis spells the policy. */

@@ -1,10 +1,9 @@
 package io.redtier.operator.rediscluster.effectivespec;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.AutoscalingActive;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.AutoscalingSpec;
 import io.redtier.crds.rediscluster.AutoscalingStatus;
 import io.redtier.crds.rediscluster.PeakStatus;
@@ -29,7 +28,6 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.NodeView;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.runtime.document.Durations;
 import java.time.Clock;
 import java.time.Instant;
@@ -46,11 +44,6 @@ import java.util.stream.Collectors;
  * reconciliation takes them for those of the spec. Thread-safe.
  */
 public final class AutoscalingStep {
-
-    public static final String CONDITION = "AutoscalingActive";
-
-    /** Reason of the condition, and of Events, that somebody else scales the same. */
-    public static final String CONFLICT = "OtherAutoscaler";
 
     private final Clock clock;
     private final OtherAutoscaler others;
@@ -157,7 +150,7 @@ public final class AutoscalingStep {
         if (spec.getMaxReplicas() != null) {
             Limits limits = limits(spec, minReplicas(spec), spec.getMaxReplicas(), 1);
             int replicas = cluster.getSpec().getReplicas();
-            int groups = Math.max(1, state.observation().groups().size());
+            int groups = Math.max(1, state.observation().topology().groups().size());
             List<Load> loads = of
                     .replicas()
                     .add(
@@ -177,19 +170,15 @@ public final class AutoscalingStep {
         return new Report(
                 status,
                 sizing,
-                Optional.of(conflict.map(who -> isFalse(
-                                CONDITION,
-                                CONFLICT,
+                Optional.of(conflict.map(who -> AutoscalingActive.OTHER_AUTOSCALER.with(
                                 who + " also scales the replicas, so the operator does not change their number; "
                                         + "delete it, or remove spec.autoscaling.maxReplicas"))
                         .orElseGet(() -> dryRun
-                                ? isFalse(CONDITION, "DryRun", text)
+                                ? AutoscalingActive.DRY_RUN.with(text)
                                 : words.isEmpty()
-                                        ? isFalse(
-                                                CONDITION,
-                                                "NoLoadYet",
+                                        ? AutoscalingActive.NO_LOAD_YET.with(
                                                 "waiting for the first load measurements of the Redis nodes")
-                                        : isTrue(CONDITION, "Scaling", text))));
+                                        : AutoscalingActive.SCALING.with(text))));
     }
 
     private SizingStatus sizing(RedisCluster cluster, Observed observed, ClusterState state) {

@@ -1,7 +1,9 @@
 package io.redtier.operator.rediscluster.effectivespec;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import java.time.Instant;
@@ -43,13 +45,17 @@ public record EffectiveSpec(
         return maintenance.window();
     }
 
-    /**
-     * Writes these values into the reconciliation's private copy of the RedisCluster. The SDK passes that same object to the
-     * dependent resources, so a second copy would not reach them. Nothing else changes its spec.
-     */
-    public void applyTo(RedisCluster workingCopy) {
-        version.ifPresent(workingCopy.getSpec()::setVersion);
-        shards.ifPresent(workingCopy.getSpec()::setShards);
-        replicas.ifPresent(workingCopy.getSpec()::setReplicas);
+    /** Returns a copy of {@code written} with these values, or {@code written} itself if it already has them. */
+    public RedisClusterSpec override(RedisClusterSpec written) {
+        if (version.stream().allMatch(value -> value.equals(written.getVersion()))
+                && shards.stream().allMatch(value -> value.equals(written.getShards()))
+                && replicas.stream().allMatch(value -> value.equals(written.getReplicas()))) {
+            return written;
+        }
+        RedisClusterSpec effective = Serialization.clone(written);
+        version.ifPresent(effective::setVersion);
+        shards.ifPresent(effective::setShards);
+        replicas.ifPresent(effective::setReplicas);
+        return effective;
     }
 }

@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.effectivespec;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.MaintenancePending;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
@@ -14,7 +14,6 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,10 +26,6 @@ import java.util.stream.Collectors;
  * Cluster its number of shards. Stateless.
  */
 public final class MaintenanceStep {
-
-    public static final String CONDITION = "MaintenancePending";
-    public static final String WAITING = "Waiting";
-    public static final String INVALID = "WindowInvalid";
 
     private MaintenanceStep() {}
 
@@ -109,18 +104,19 @@ public final class MaintenanceStep {
                 .map(at -> "the maintenance window opens at " + at.truncatedTo(ChronoUnit.SECONDS))
                 .orElse("the maintenance window is open"));
         if (deferred.isEmpty()) {
-            return Optional.of(isFalse(CONDITION, window.fault().isPresent() ? INVALID : "NothingWaits", next));
+            return Optional.of(
+                    window.fault().isPresent()
+                            ? MaintenancePending.WINDOW_INVALID.with(false, next)
+                            : MaintenancePending.NOTHING_WAITS.with(next));
         }
-        return Optional.of(isTrue(
-                CONDITION,
-                window.fault().isPresent() ? INVALID : WAITING,
-                next + "; postponed: "
-                        + deferred.stream()
-                                .map(step -> step.describe() + " (" + step.reason() + ")")
-                                .collect(Collectors.joining(", "))
-                        + ". To apply now: kubectl annotate rdc "
-                        + cluster.getMetadata().getName() + " -n "
-                        + cluster.getMetadata().getNamespace() + " --overwrite " + MaintenanceWindow.ANNOTATION
-                        + "=$(date +%s)"));
+        Reason reason = window.fault().isPresent() ? MaintenancePending.WINDOW_INVALID : MaintenancePending.WAITING;
+        return Optional.of(reason.with(next + "; postponed: "
+                + deferred.stream()
+                        .map(step -> step.describe() + " (" + step.reason() + ")")
+                        .collect(Collectors.joining(", "))
+                + ". To apply now: kubectl annotate rdc "
+                + cluster.getMetadata().getName() + " -n "
+                + cluster.getMetadata().getNamespace() + " --overwrite " + MaintenanceWindow.ANNOTATION
+                + "=$(date +%s)"));
     }
 }

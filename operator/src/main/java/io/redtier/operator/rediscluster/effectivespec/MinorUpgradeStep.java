@@ -1,15 +1,16 @@
 package io.redtier.operator.rediscluster.effectivespec;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.VersionUpdated;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.MaintenanceWindowSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.crds.rediscluster.Server;
 import io.redtier.crds.rediscluster.UpdatePhase;
 import io.redtier.crds.rediscluster.UpdateStatus;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
@@ -19,7 +20,6 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
 import io.redtier.operator.rediscluster.upgrade.CanaryGate;
 import io.redtier.operator.rediscluster.upgrade.VersionCatalogue;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +31,6 @@ import java.util.Optional;
  * next reconciliation takes it for that of the spec. Thread-safe.
  */
 public final class MinorUpgradeStep {
-
-    public static final String CONDITION = "VersionUpdated";
-    public static final String TAKEN_BACK = "TakenBack";
-    public static final String CATALOGUE_INVALID = "CatalogueInvalid";
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
 
@@ -51,7 +47,11 @@ public final class MinorUpgradeStep {
     }
 
     /** What the status says. */
-    public record Report(UpdateStatus status, Optional<StatusCondition> condition) {}
+    public record Report(UpdateStatus status, Optional<StatusCondition> condition) {
+        Report(UpdateStatus status, Reason reason, String message) {
+            this(status, Optional.of(reason.with(message)));
+        }
+    }
 
     /** Returns the version of an automatic upgrade; empty if there is none, or if the user has changed the version since. */
     static Optional<String> version(RedisCluster cluster) {
@@ -61,7 +61,14 @@ public final class MinorUpgradeStep {
     }
 
     private static Optional<UpdateStatus> status(RedisCluster cluster) {
-        return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getUpdate);
+        return Optional.ofNullable(cluster.getStatus())
+                .map(RedisClusterStatus::getUpdate)
+                .filter(update -> update.getServer() == server(cluster));
+    }
+
+    /** Returns null for Redis, so that the stored upgrades of Redis keep the format of version 0.3.0. */
+    private static Server server(RedisCluster cluster) {
+        return cluster.getSpec().getServer() == Server.Valkey ? Server.Valkey : null;
     }
 
     /** @param asked {@link EffectiveSpec#requestedVersion} */
@@ -76,19 +83,23 @@ public final class MinorUpgradeStep {
                 .map(update -> progress(update, cluster, state))
                 .orElse(null);
         MaintenanceWindowSpec spec = cluster.getSpec().getMaintenanceWindow();
-        if (spec == null || !Boolean.TRUE.equals(spec.getAutoMinorUpgrade()) || asked.isEmpty()) {
+        if (spec == null || !Boolean.TRUE.equals(spec.getAutoMinorUpgrade())) {
             return new Report(before, Optional.empty());
         }
-        if (before != null && before.getPhase() == UpdatePhase.Updating) {
+        if (asked.isEmpty()) {
             return new Report(
                     before,
-                    Optional.of(
-                            isFalse(CONDITION, "Updating", "upgrading the pods to version " + before.getVersion())));
+                    Optional.of(VersionUpdated.CUSTOM_IMAGE.with(
+                            "spec.maintenanceWindow.autoMinorUpgrade has no effect with spec.image; replace image with"
+                                    + " server and version, or remove autoMinorUpgrade")));
+        }
+        if (before != null && before.getPhase() == UpdatePhase.Updating) {
+            return new Report(before, VersionUpdated.UPDATING, "upgrading the pods to version " + before.getVersion());
         }
         try {
             return next(cluster, asked.get(), before, state, window, context);
         } catch (IllegalArgumentException e) {
-            return new Report(before, Optional.of(isFalse(CONDITION, CATALOGUE_INVALID, e.getMessage())));
+            return new Report(before, VersionUpdated.CATALOGUE_INVALID, e.getMessage());
         }
     }
 
@@ -99,6 +110,7 @@ public final class MinorUpgradeStep {
         }
         UpdateStatus now = new UpdateStatus();
         now.setFrom(update.getFrom());
+        now.setServer(update.getServer());
         now.setPhase(refusal.isPresent() ? UpdatePhase.TakenBack : UpdatePhase.Done);
         now.setVersion(refusal.isPresent() ? update.getPrevious() : update.getVersion());
         refusal.ifPresent(why -> {
@@ -125,61 +137,49 @@ public final class MinorUpgradeStep {
             MaintenanceWindow window,
             Context<RedisCluster> context) {
         String present = cluster.getSpec().getVersion();
-        Optional<String> successor = catalogue(context.getClient()).successor(asked, present);
+        Optional<String> successor = catalogue(context.getClient()).successor(server(cluster), asked, present);
         if (successor.isEmpty()) {
             return new Report(
                     before,
-                    Optional.of(isTrue(
-                            CONDITION,
-                            "UpToDate",
-                            "the ConfigMap " + VersionCatalogue.NAME + " lists no version newer than " + present)));
+                    VersionUpdated.UP_TO_DATE,
+                    "the ConfigMap " + VersionCatalogue.NAME + " lists no version newer than " + present);
         }
         String version = successor.get();
         if (before != null && version.equals(before.getRefused())) {
             return new Report(
                     before,
-                    Optional.of(isFalse(
-                            CONDITION,
-                            TAKEN_BACK,
-                            version + " was rolled back: " + before.getFailure()
-                                    + ". Set another version in the ConfigMap " + VersionCatalogue.NAME)));
+                    VersionUpdated.TAKEN_BACK,
+                    version + " was rolled back: " + before.getFailure() + ". Set another version in the ConfigMap "
+                            + VersionCatalogue.NAME);
         }
         if (!window.allows(Disruption.MINOR_UPGRADE)) {
             return new Report(
                     before,
-                    Optional.of(isFalse(
-                            CONDITION,
-                            "WaitingForWindow",
-                            "the upgrade to " + version + " is waiting for the maintenance window"
-                                    + window.opens()
-                                            .map(at -> ", which opens at " + at)
-                                            .orElse(""))));
+                    VersionUpdated.WAITING_FOR_WINDOW,
+                    "the upgrade to " + version + " is waiting for the maintenance window"
+                            + window.opens().map(at -> ", which opens at " + at).orElse(""));
         }
         if (!isSettled(cluster, state) || state.rollout().refusal().isPresent()) {
             return new Report(
                     before,
-                    Optional.of(isFalse(
-                            CONDITION,
-                            "WaitingForHealth",
-                            "the upgrade to " + version + " is waiting for the RedisCluster to become healthy")));
+                    VersionUpdated.WAITING_FOR_HEALTH,
+                    "the upgrade to " + version + " is waiting for the RedisCluster to become healthy");
         }
         Optional<String> obstacle = firstOnes.begin(
                 cluster, version, context.getPrimaryCache().list().toList());
         if (obstacle.isPresent()) {
             return new Report(
                     before,
-                    Optional.of(isFalse(
-                            CONDITION,
-                            "WaitingForOthers",
-                            "the upgrade to " + version + " is waiting: " + obstacle.get())));
+                    VersionUpdated.WAITING_FOR_OTHERS,
+                    "the upgrade to " + version + " is waiting: " + obstacle.get());
         }
         UpdateStatus update = new UpdateStatus();
         update.setFrom(asked);
+        update.setServer(server(cluster));
         update.setVersion(version);
         update.setPrevious(present);
         update.setPhase(UpdatePhase.Updating);
-        return new Report(
-                update, Optional.of(isFalse(CONDITION, "Updating", "upgrading the pods to version " + version)));
+        return new Report(update, VersionUpdated.UPDATING, "upgrading the pods to version " + version);
     }
 
     private VersionCatalogue catalogue(KubernetesClient client) {
@@ -196,7 +196,7 @@ public final class MinorUpgradeStep {
                 look = new Look(
                         now, new VersionCatalogue(map == null || map.getData() == null ? Map.of() : map.getData()));
                 last = look;
-                firstOnes.keepOnly(look.catalogue().entries().values());
+                firstOnes.keepOnly(look.catalogue().releases());
             } catch (KubernetesClientException e) {
                 return look.catalogue(); // the next look will tell
             }

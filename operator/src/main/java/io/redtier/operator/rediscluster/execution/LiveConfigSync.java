@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.execution;
 
+import io.redtier.crds.rediscluster.ConfigRules;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -216,7 +217,7 @@ public class LiveConfigSync {
                 ? "one of " + given.keySet()
                 : name.startsWith("maxmemory") && !name.contains("-")
                         ? "spec.memory (" + name + ")"
-                        : name.startsWith("tls-") || name.equals("port")
+                        : (name.startsWith("tls-") && !ConfigRules.TLS_TUNING.contains(name)) || name.equals("port")
                                 ? "spec.tls (" + name + ")"
                                 : "spec.config." + name;
         String value = given.containsKey(name) ? " \"" + given.get(name) + "\"" : "";

@@ -1,5 +1,10 @@
 package io.redtier.operator.rediscluster.execution;
 
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.SlowScript;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
@@ -7,6 +12,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -14,7 +20,6 @@ import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.ScriptKiller;
 import io.redtier.operator.rediscluster.redis.ScriptKiller.Culprit;
 import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.status.StatusCondition;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,9 +36,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * once more. Thread-safe.
  */
 @ApplicationScoped
-public class LongScripts {
-
-    static final String TYPE = "SlowScript";
+public class LongScripts implements ConditionSource {
 
     private static final Logger LOG = Logger.getLogger(LongScripts.class);
 
@@ -106,7 +109,8 @@ public class LongScripts {
     }
 
     /** What was found in the last hour; empty when there was nothing. */
-    public Optional<StatusCondition> condition(RedisCluster cluster) {
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
         return Optional.ofNullable(states.get(cluster.getMetadata().getUid()))
                 .filter(state -> state.reported != null && clock.instant().isBefore(state.reportedAt.plus(REPORTED)))
                 .map(state -> state.reported);
@@ -124,7 +128,7 @@ public class LongScripts {
             report(
                     cluster,
                     state,
-                    "NodeRestarted",
+                    SlowScript.NODE_RESTARTED,
                     pod.name() + " was restarted: it was blocked for " + seconds(busy)
                             + " by a script that had written data. The pod's log names the script; Redis does not"
                             + " report which client ran it");
@@ -132,7 +136,7 @@ public class LongScripts {
             report(
                     cluster,
                     state,
-                    "ScriptNotKilled",
+                    SlowScript.SCRIPT_NOT_KILLED,
                     pod.name()
                             + " is blocked by a script that has written data, and holds the only copy of its data."
                             + " Wait for the script to finish. Only a restart of the pod ends it sooner, and erases "
@@ -140,21 +144,21 @@ public class LongScripts {
         }
     }
 
-    private void report(RedisCluster cluster, State state, String reason, String message) {
-        state.reported = StatusCondition.isTrue(TYPE, reason, message);
+    private void report(RedisCluster cluster, State state, Reason reason, String message) {
+        state.reported = reason.with(message);
         state.reportedAt = clock.instant();
-        recorder.warning(cluster, reason, message);
+        recorder.record(cluster, reason.asEvent(), message);
     }
 
     private static boolean runsScript(NodeView node) {
         return node.issue()
                 .map(NodeIssue::reason)
-                .filter("ScriptRunning"::equals)
+                .filter(Degraded.SCRIPT_RUNNING::equals)
                 .isPresent();
     }
 
-    private static String reason(Busy busy) {
-        return busy.killed() ? "ScriptKilled" : "ScriptFinished";
+    private static Reason reason(Busy busy) {
+        return busy.killed() ? SlowScript.SCRIPT_KILLED : SlowScript.SCRIPT_FINISHED;
     }
 
     private String describeCulprit(PodRef pod, Busy busy, Optional<Culprit> culprit) {

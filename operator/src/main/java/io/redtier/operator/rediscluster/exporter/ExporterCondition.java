@@ -1,62 +1,76 @@
 package io.redtier.operator.rediscluster.exporter;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.MetricsExported;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ConditionSource;
+import io.redtier.operator.rediscluster.rollout.RejectedPods;
+import io.redtier.operator.rediscluster.rollout.RejectedPods.Rejection;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
-import io.redtier.operator.status.StatusCondition;
-import java.util.Collection;
+import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/** Condition MetricsExported: whether Prometheus can find the metrics of each node. No other one depends on it. Pure. */
-public final class ExporterCondition {
+/** Condition MetricsExported: whether Prometheus can find the metrics of each node. Thread-safe. */
+@Singleton
+public final class ExporterCondition implements ConditionSource {
 
-    public static final String TYPE = "MetricsExported";
-    public static final String FAILING = "ExporterFailing";
-    public static final String UNMONITORED = "PodMonitorMissing";
+    private final PodMonitors monitors;
+    private final RejectedPods rejected;
 
-    private ExporterCondition() {}
+    ExporterCondition(RejectedPods rejected, ClusterMemory memory, OperatorConfig config, Clock clock) {
+        this.rejected = rejected;
+        this.monitors = new PodMonitors(
+                memory,
+                config.monitoring().labelMap(),
+                clock,
+                config.rediscluster().usersResync());
+    }
 
-    /**
-     * Empty where there are to be no exporters.
-     *
-     * @param podMonitor why there is no PodMonitor, though there should be one
-     */
-    public static Optional<StatusCondition> of(
-            RedisCluster cluster,
-            Collection<StatefulSet> statefulSets,
-            Collection<Pod> pods,
-            Optional<String> podMonitor) {
+    /** Also applies the PodMonitor, whose failure is part of the condition. */
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+        Optional<String> podMonitor =
+                ClusterSpec.isPaused(cluster) ? Optional.empty() : monitors.apply(cluster, context.getClient());
         if (!ClusterSpec.hasExporter(cluster)) {
             return Optional.empty();
         }
-        RollingSet exporters = ClusterPods.owned(cluster, statefulSets).stream()
+        for (Rejection rejection : rejected.of(cluster, context)) {
+            if (rejection.setName().equals(ClusterNames.exporter(cluster))) {
+                return Optional.of(MetricsExported.POD_REJECTED.with(rejection.describe(cluster)));
+            }
+        }
+        RollingSet exporters = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class)).stream()
                 .filter(set -> set.getMetadata().getName().equals(ClusterNames.exporter(cluster)))
                 .findFirst()
-                .map(set -> RollingSet.of(set, pods))
+                .map(set -> RollingSet.of(set, context.getSecondaryResources(Pod.class)))
                 .orElseGet(RollingSet::none);
         List<String> troubles = new RollingUpdate(RollingSet.none(), exporters).troubles();
         if (!troubles.isEmpty()) {
-            return Optional.of(isFalse(TYPE, FAILING, troubles.get(0) + ". Redis keeps serving. " + remedy(cluster)));
+            return Optional.of(MetricsExported.EXPORTER_FAILING.with(
+                    troubles.get(0) + ". Redis keeps serving. " + remedy(cluster)));
         }
         if (podMonitor.isPresent()) {
-            return Optional.of(isFalse(TYPE, UNMONITORED, podMonitor.get()));
+            return Optional.of(MetricsExported.POD_MONITOR_MISSING.with(podMonitor.get()));
         }
         long ready =
                 exporters.pods().stream().filter(RollingSet.RollingPod::ready).count();
         return Optional.of(
                 ready == exporters.replicas() && ready > 0
-                        ? isTrue(TYPE, "Running", "each node has an exporter")
-                        : isFalse(TYPE, "Starting", ready + " of " + exporters.replicas() + " exporters are ready"));
+                        ? MetricsExported.RUNNING.with("each node has an exporter")
+                        : MetricsExported.STARTING.with(
+                                ready + " of " + exporters.replicas() + " exporters are ready"));
     }
 
     private static String remedy(RedisCluster cluster) {

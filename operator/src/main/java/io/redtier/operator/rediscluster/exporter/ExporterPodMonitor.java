@@ -3,10 +3,10 @@ package io.redtier.operator.rediscluster.exporter;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.OwnerReferences;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import java.util.List;
@@ -34,12 +34,7 @@ public final class ExporterPodMonitor {
                 .withMetadata(new ObjectMetaBuilder(
                                 OwnedMetadata.of(cluster, ClusterNames.exporter(cluster), Labels.EXPORTER))
                         .addToLabels(labels)
-                        .withOwnerReferences(new OwnerReferenceBuilder()
-                                .withApiVersion(cluster.getApiVersion())
-                                .withKind(cluster.getKind())
-                                .withName(name)
-                                .withUid(cluster.getMetadata().getUid())
-                                .build())
+                        .withOwnerReferences(OwnerReferences.to(cluster))
                         .build())
                 .addToAdditionalProperties(
                         "spec",

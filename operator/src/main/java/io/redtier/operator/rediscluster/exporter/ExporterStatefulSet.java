@@ -1,13 +1,13 @@
 package io.redtier.operator.rediscluster.exporter;
 
+import static io.redtier.operator.rediscluster.resources.PodSpecs.value;
+
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -22,6 +22,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.OperatorConfig.RedisClusterSettings;
 import io.redtier.operator.PasswordEntry;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.admission.ResourceFit;
@@ -149,17 +150,14 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
                 .withName(Labels.EXPORTER)
                 .withImage(Optional.ofNullable(cluster.getSpec().getExporter().getImage())
                         .orElse(image))
-                .addNewPort()
-                .withName(PORT)
-                .withContainerPort(RedisPorts.METRICS)
-                .withProtocol("TCP")
-                .endPort()
+                .addToPorts(PodParts.port(PORT, RedisPorts.METRICS))
                 .withEnv(environment(cluster, tls))
-                .withResources(resources(cluster))
+                .withResources(PodSpecs.resources(
+                        cluster, cluster.getSpec().getExporter().getResources(), FALLBACK))
                 .withTerminationMessagePolicy(PodSpecs.LAST_WORDS)
                 .withSecurityContext(PodSpecs.containerSecurity())
                 .withVolumeMounts(
-                        tls ? List.of(PodSpecs.mount(AUTHORITY_VOLUME, TlsDirectives.DIRECTORY, true)) : List.of())
+                        tls ? List.of(PodParts.mount(AUTHORITY_VOLUME, TlsDirectives.DIRECTORY, true)) : List.of())
                 .endContainer()
                 .withVolumes(tls ? List.of(authority(cluster)) : List.of())
                 .endSpec()
@@ -180,27 +178,15 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
 
     private static List<EnvVar> environment(RedisCluster cluster, boolean tls) {
         List<EnvVar> all = new ArrayList<>();
-        all.add(new EnvVarBuilder()
-                .withName("POD_INDEX")
-                .withNewValueFrom()
-                .withNewFieldRef()
-                .withApiVersion("v1")
-                .withFieldPath("metadata.labels['apps.kubernetes.io/pod-index']")
-                .endFieldRef()
-                .endValueFrom()
-                .build());
+        all.add(PodParts.fromField("POD_INDEX", "metadata.labels['apps.kubernetes.io/pod-index']"));
         all.add(value(
                 "REDIS_ADDR",
                 (tls ? "rediss://" : "redis://") + ClusterNames.primary(cluster) + "-$(POD_INDEX)."
                         + ClusterNames.host(cluster, ClusterNames.nodesService(cluster)) + ":" + RedisPorts.REDIS));
         if (ClusterSpec.hasPassword(cluster)) {
             all.add(value("REDIS_USER", Owner.EXPORTER.user()));
-            all.add(new EnvVarBuilder()
-                    .withName("REDIS_PASSWORD")
-                    .withNewValueFrom()
-                    .withNewSecretKeyRef(Owner.EXPORTER.key(), ClusterNames.usersSecret(cluster), null)
-                    .endValueFrom()
-                    .build());
+            all.add(PodParts.fromSecret(
+                    "REDIS_PASSWORD", ClusterNames.usersSecret(cluster), Owner.EXPORTER.key(), null));
         }
         if (tls) {
             all.add(value("REDIS_EXPORTER_TLS_CA_CERT_FILE", TlsDirectives.DIRECTORY + "/ca.crt"));
@@ -220,20 +206,6 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
         all.add(value("REDIS_EXPORTER_INCL_METRICS_FOR_EMPTY_DATABASES", "false"));
         all.add(value("REDIS_EXPORTER_EXCLUDE_LATENCY_HISTOGRAM_METRICS", "true"));
         return all;
-    }
-
-    private static EnvVar value(String name, String value) {
-        return new EnvVarBuilder().withName(name).withValue(value).build();
-    }
-
-    /** With a CPU limit where Redis has one, too: a quota may ask for one of every container. */
-    private static ResourceRequirements resources(RedisCluster cluster) {
-        ResourceRequirements given = cluster.getSpec().getExporter().getResources();
-        if (given != null) {
-            return given;
-        }
-        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
-        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 
     private static boolean showsCertificate(RedisCluster cluster) {

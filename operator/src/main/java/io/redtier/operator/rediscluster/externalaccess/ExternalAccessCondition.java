@@ -1,34 +1,31 @@
 package io.redtier.operator.rediscluster.externalaccess;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.rediscluster.ExternalAccessType;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.admission.FailedCreates;
-import io.redtier.operator.admission.PodAdmission;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.tls.Certificates;
-import io.redtier.operator.status.StatusCondition;
+import jakarta.inject.Singleton;
 import java.util.Optional;
 
 /** Condition ExternallyReachable: whether clients outside Kubernetes can get in. Stateless. */
-public final class ExternalAccessCondition {
-
-    public static final String TYPE = "ExternallyReachable";
-
-    private ExternalAccessCondition() {}
+@Singleton
+public final class ExternalAccessCondition implements ConditionSource {
 
     /** {@return where they get in, as host:port; empty where there is no such place, or not yet} */
     public static Optional<String> endpoint(RedisCluster cluster, Context<RedisCluster> context) {
-        return ExternalHost.service(cluster, context)
-                .flatMap(service -> ExternalHost.of(cluster, context).map(host -> host + ":" + port(service)));
+        return ExternalHost.service(cluster, context).flatMap(service -> ExternalHost.of(cluster, context)
+                .map(host -> ExternalAddresses.join(host, port(service))));
     }
 
     private static int port(Service service) {
@@ -40,8 +37,8 @@ public final class ExternalAccessCondition {
                 .orElse(RedisPorts.REDIS);
     }
 
-    /** {@return the condition; empty where nobody is to get in} */
-    public static Optional<StatusCondition> of(RedisCluster cluster, Context<RedisCluster> context) {
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
         if (cluster.getSpec().getExternalAccess() == null) {
             return Optional.empty();
         }
@@ -50,21 +47,16 @@ public final class ExternalAccessCondition {
         Optional<String> endpoint = endpoint(cluster, context);
         if (endpoint.isEmpty()) {
             boolean balanced = cluster.getSpec().getExternalAccess().getType() == ExternalAccessType.LoadBalancer;
-            return Optional.of(isFalse(
-                    TYPE,
-                    "NoAddress",
+            return Optional.of(ExternallyReachable.NO_ADDRESS.with(
                     balanced
                             ? "the Service " + name + " has no external address yet; if the Kubernetes cluster has no "
                                     + "load balancer controller, set type: NodePort"
                             : "no Redis pod is scheduled on a Kubernetes node yet"));
         }
-        String host = endpoint.get().substring(0, endpoint.get().lastIndexOf(':'));
+        String host = ExternalAddresses.host(endpoint.get());
         if (Certificates.files(context).filter(files -> !files.isNamed(host)).isPresent()) {
-            return Optional.of(isFalse(
-                    TYPE,
-                    "NotCertified",
-                    "the certificate is not valid for " + host
-                            + ", so clients reject it; add that host as a subject alternative name"));
+            return Optional.of(ExternallyReachable.NOT_CERTIFIED.with("the certificate is not valid for " + host
+                    + ", so clients reject it; add that host as a subject alternative name"));
         }
         boolean ready = context.getSecondaryResourcesAsStream(Deployment.class)
                 .filter(deployment -> deployment.getMetadata().getName().equals(name))
@@ -77,25 +69,32 @@ public final class ExternalAccessCondition {
                 .map(why -> why + ". Change spec.externalAccess.resources or the rule")
                 .findFirst();
         if (rejection.isPresent()) {
-            return Optional.of(
-                    ready
-                            ? isTrue(TYPE, PodAdmission.REJECTED, rejection.get())
-                            : isFalse(TYPE, PodAdmission.REJECTED, rejection.get()));
+            return Optional.of(ExternallyReachable.POD_REJECTED.with(ready, rejection.get()));
+        }
+        if (ready && isStalled(name, context)) {
+            return Optional.of(ExternallyReachable.ROLLOUT_STALLED.with(
+                    true,
+                    "new pods of the Deployment " + name
+                            + " do not become ready, and the old pods serve with the previous settings, also for TLS; see why:"
+                            + " kubectl logs -n " + namespace + " -l redtier.io/gateway="
+                            + cluster.getMetadata().getName()));
         }
         return Optional.of(
                 ready
-                        ? isTrue(
-                                TYPE,
-                                "Reachable",
-                                "reachable at " + endpoint.get()
-                                        + (ClusterSpec.wantsTls(cluster)
-                                                ? ""
-                                                : "; passwords are sent unencrypted, so set tls: {enabled: true}"))
-                        : isFalse(
-                                TYPE,
-                                "NotReady",
+                        ? ExternallyReachable.REACHABLE.with("reachable at " + endpoint.get()
+                                + (ClusterSpec.wantsTls(cluster)
+                                        ? ""
+                                        : "; passwords are sent unencrypted, so set tls: {enabled: true}"))
+                        : ExternallyReachable.NOT_READY.with(
                                 "no pod of the Deployment " + name + " is ready; see why: kubectl describe pods -n "
                                         + namespace + " -l redtier.io/gateway="
                                         + cluster.getMetadata().getName()));
+    }
+
+    private static boolean isStalled(String name, Context<RedisCluster> context) {
+        return context.getSecondaryResourcesAsStream(Deployment.class)
+                .filter(deployment -> deployment.getMetadata().getName().equals(name))
+                .flatMap(deployment -> deployment.getStatus().getConditions().stream())
+                .anyMatch(condition -> "ProgressDeadlineExceeded".equals(condition.getReason()));
     }
 }

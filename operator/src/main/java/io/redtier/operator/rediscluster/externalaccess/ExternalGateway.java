@@ -3,15 +3,11 @@ package io.redtier.operator.rediscluster.externalaccess;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -20,9 +16,11 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.image.ImageSettings;
+import io.redtier.operator.image.ProgramConfiguration;
 import io.redtier.operator.image.SidecarImage;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
@@ -34,6 +32,7 @@ import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
+import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +76,8 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live())
                         ? Optional.of(state.config().live().get(TlsDirectives.CLIENTS))
-                        : Optional.empty());
+                        : Optional.empty(),
+                TlsPolicy.read(state.config().live()));
         new ResourceFit(
                         AppliedInputs.track(context, () -> limits.get(cluster)),
                         cluster.getSpec().getExternalAccess().getResources(),
@@ -110,7 +110,8 @@ public class ExternalGateway extends OwnedResource<Deployment> {
             String host,
             Map<Integer, Integer> outsidePorts,
             int dataPods,
-            Optional<String> tls) {
+            Optional<String> tls,
+            TlsPolicy policy) {
         List<ExternalPort> ports = ExternalPorts.of(cluster, dataPods);
         return new DeploymentBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.external(cluster), COMPONENT))
@@ -127,7 +128,14 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                 .endRollingUpdate()
                 .endStrategy()
                 .withTemplate(template(
-                        cluster, settings, configuration(cluster, host, outsidePorts, ports, tls), tls.isPresent()))
+                        cluster,
+                        settings,
+                        ProgramConfiguration.environment(
+                                "REDTIER_GATEWAY",
+                                configuration(cluster, host, outsidePorts, ports, tls, policy),
+                                tls.filter(clients -> !policy.gatewaySettings().isEmpty())
+                                        .map(clients -> "spec.tls with minVersion or cipherSuites")),
+                        tls.isPresent()))
                 .endSpec()
                 .build();
     }
@@ -138,13 +146,15 @@ public class ExternalGateway extends OwnedResource<Deployment> {
             String host,
             Map<Integer, Integer> outsidePorts,
             List<ExternalPort> ports,
-            Optional<String> tls) {
+            Optional<String> tls,
+            TlsPolicy policy) {
         Map<String, Object> configuration = new LinkedHashMap<>();
         configuration.put("host", host);
         tls.ifPresent(clients -> {
             configuration.put("certified", ClusterNames.host(cluster, ClusterNames.primary(cluster)));
             configuration.put("certificate", CERTIFICATE);
             configuration.put("clients", clients);
+            configuration.putAll(policy.gatewaySettings());
         });
         configuration.put(
                 "routes",
@@ -164,16 +174,14 @@ public class ExternalGateway extends OwnedResource<Deployment> {
     }
 
     private static PodTemplateSpec template(
-            RedisCluster cluster, ImageSettings settings, String configuration, boolean tls) {
+            RedisCluster cluster, ImageSettings settings, List<EnvVar> configuration, boolean tls) {
         Map<String, String> labels = new TreeMap<>(selector(cluster));
         labels.put("app.kubernetes.io/name", "redtier");
         labels.put("app.kubernetes.io/component", COMPONENT);
         return new PodTemplateSpecBuilder()
                 .withMetadata(MeshMembership.podMetadata(labels, cluster))
                 .withNewSpecLike(PodSpecs.pod(cluster))
-                .withImagePullSecrets(settings.imagePullSecrets().orElse(List.of()).stream()
-                        .map(LocalObjectReference::new)
-                        .toList())
+                .withImagePullSecrets(SidecarImage.pullSecrets(settings))
                 .addNewTopologySpreadConstraint()
                 .withMaxSkew(1)
                 .withTopologyKey("kubernetes.io/hostname")
@@ -183,40 +191,21 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                 .endLabelSelector()
                 .endTopologySpreadConstraint()
                 .withContainers(container(cluster, settings, configuration, tls))
-                .withVolumes(tls ? List.of(certificate(cluster)) : List.of())
+                .withVolumes(
+                        tls
+                                ? List.of(PodParts.secretVolume("tls", ClusterNames.certificateSecret(cluster)))
+                                : List.of())
                 .endSpec()
                 .build();
     }
 
     private static Container container(
-            RedisCluster cluster, ImageSettings settings, String configuration, boolean tls) {
-        ContainerBuilder container = SidecarImage.container(COMPONENT, settings)
-                .withArgs(COMPONENT)
-                .withEnv(
-                        new EnvVar("REDTIER_GATEWAY", configuration, null),
-                        new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null))
-                .addNewPort()
-                .withName("redis")
-                .withContainerPort(RedisPorts.REDIS)
-                .withProtocol("TCP")
-                .endPort()
-                .withNewReadinessProbe()
-                .withNewTcpSocket()
-                .withNewPort("redis")
-                .endTcpSocket()
-                .withPeriodSeconds(5)
-                .endReadinessProbe()
-                .withVolumeMounts(tls ? List.of(PodSpecs.mount("tls", CERTIFICATE, true)) : List.of());
+            RedisCluster cluster, ImageSettings settings, List<EnvVar> configuration, boolean tls) {
+        ContainerBuilder container = SidecarImage.server(COMPONENT, PodParts.port("redis", RedisPorts.REDIS), settings)
+                .withEnv(configuration)
+                .addToEnv(new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null))
+                .withVolumeMounts(tls ? List.of(PodParts.mount("tls", CERTIFICATE, true)) : List.of());
         ResourceRequirements given = cluster.getSpec().getExternalAccess().getResources();
         return (given == null ? container : container.withResources(given)).build();
-    }
-
-    private static Volume certificate(RedisCluster cluster) {
-        return new VolumeBuilder()
-                .withName("tls")
-                .withSecret(new SecretVolumeSourceBuilder()
-                        .withSecretName(ClusterNames.certificateSecret(cluster))
-                        .build())
-                .build();
     }
 }

@@ -12,11 +12,11 @@ import io.redtier.crds.rediscluster.ExternalAccessSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.network.ServiceOptions;
 import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 
 /** Service by which clients outside Kubernetes get in. */
 @KubernetesDependent(useSSA = BooleanWithUndefined.TRUE)
@@ -34,20 +34,20 @@ public class ExternalService extends OwnedResource<Service> {
     /** @param dataPods how many there are */
     public static Service desired(RedisCluster cluster, int dataPods) {
         ExternalAccessSpec spec = cluster.getSpec().getExternalAccess();
-        return new ServiceBuilder()
+        Service service = new ServiceBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.external(cluster), ExternalGateway.COMPONENT))
-                .editMetadata()
-                .addToAnnotations(Optional.ofNullable(spec.getAnnotations()).orElse(Map.of()))
-                .endMetadata()
                 .withNewSpec()
                 .withType(spec.getType().name())
                 .withLoadBalancerSourceRanges(spec.getSourceRanges())
+                .withLoadBalancerClass(spec.getLoadBalancerClass())
+                .withExternalTrafficPolicy(Objects.toString(spec.getExternalTrafficPolicy(), null))
                 .withSelector(ExternalGateway.selector(cluster))
                 .withPorts(ExternalPorts.of(cluster, dataPods).stream()
                         .map(ExternalService::port)
                         .toList())
                 .endSpec()
                 .build();
+        return ServiceOptions.external(cluster, service);
     }
 
     private static ServicePort port(ExternalPort port) {
@@ -56,6 +56,7 @@ public class ExternalService extends OwnedResource<Service> {
                 .withProtocol("TCP")
                 .withPort(port.port())
                 .withTargetPort(new IntOrString(port.port()))
+                .withNodePort(port.nodePort())
                 .build();
     }
 }

@@ -1,21 +1,20 @@
 package io.redtier.operator.rediscluster.metadata;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.InServiceMesh;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.rediscluster.ServiceMesh;
 import io.redtier.operator.mesh.MeshSettings;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.rediscluster.model.ConditionSource;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +24,8 @@ import java.util.Optional;
  * of the mesh, and one from an earlier operator keeps its pod templates unchanged. The condition records which of the
  * two a RedisCluster is. Pure.
  */
-public final class MeshMembership {
-
-    public static final String TYPE = "InServiceMesh";
+@Singleton
+public final class MeshMembership implements ConditionSource {
 
     /** The cluster bus identifies Redis nodes by their addresses, and Prometheus is often outside the mesh. */
     private static final MeshSettings SETTINGS = new MeshSettings(
@@ -35,16 +33,17 @@ public final class MeshMembership {
             String.valueOf(RedisPorts.CLUSTER_BUS),
             RedisPorts.REDIS + "," + RedisPorts.SENTINEL);
 
-    private MeshMembership() {}
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+        return condition(cluster);
+    }
 
     /** Returns the setting in effect; empty if the namespace decides. */
     public static Optional<ServiceMesh> of(RedisCluster cluster) {
-        List<Condition> before = Optional.ofNullable(cluster.getStatus())
-                .map(RedisClusterStatus::getConditions)
-                .orElse(List.of());
+        List<Condition> before = ClusterSpec.conditions(cluster);
         return Optional.ofNullable(cluster.getSpec().getServiceMesh()).or(() -> Optional.of(ServiceMesh.Excluded)
                 .filter(excluded ->
-                        before.isEmpty() || Conditions.find(before, TYPE).isPresent()));
+                        before.isEmpty() || InServiceMesh.TYPE.findIn(before).isPresent()));
     }
 
     /** Returns the port on which the mesh delivers connections, whichever port the client connected to. */
@@ -72,11 +71,12 @@ public final class MeshMembership {
     public static Optional<StatusCondition> condition(RedisCluster cluster) {
         return of(cluster).map(mesh -> switch (mesh) {
             case Excluded ->
-                isFalse(TYPE, "Excluded", "the pods opt out of Istio and Linkerd; set spec.serviceMesh to join a mesh");
-            case Istio -> isTrue(TYPE, "Istio", "the pods request Istio's sidecar proxy" + busWarning(cluster));
+                InServiceMesh.EXCLUDED.with(
+                        "the pods opt out of Istio and Linkerd; set spec.serviceMesh to join a mesh");
+            case Istio -> InServiceMesh.ISTIO.with("the pods request Istio's sidecar proxy" + busWarning(cluster));
             case IstioAmbient ->
-                isTrue(TYPE, "IstioAmbient", "the pods request Istio's ambient mode" + busWarning(cluster));
-            case Linkerd -> isTrue(TYPE, "Linkerd", "the pods request Linkerd's proxy" + busWarning(cluster));
+                InServiceMesh.ISTIO_AMBIENT.with("the pods request Istio's ambient mode" + busWarning(cluster));
+            case Linkerd -> InServiceMesh.LINKERD.with("the pods request Linkerd's proxy" + busWarning(cluster));
         });
     }
 

@@ -1,33 +1,30 @@
 package io.redtier.operator.rediscluster.model;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.Condition;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.BindingRestricted;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BindingUser;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.acl.ClientUser;
-import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Chooses the user in the binding Secret of a RedisCluster. Where the spec does not say, a new one has the user for
  * apps, and all others stay as they are: who uses that Secret may need every right. The Secret, and else the condition,
  * remembers which it is. Pure.
  */
-public final class BindingRights {
+@Singleton
+public final class BindingRights implements ConditionSource {
 
-    public static final String TYPE = "BindingRestricted";
-    /** Also the reason of an Event. */
-    public static final String UNRESTRICTED = "BindingUnrestricted";
-
-    private static final String ADMINISTRATOR = "Administrator";
-
-    private BindingRights() {}
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+        return ClusterSpec.hasPassword(cluster)
+                ? Optional.of(condition(cluster, Passwords.boundUser(cluster, context)))
+                : Optional.empty();
+    }
 
     /**
      * Whether it is the user for apps.
@@ -35,14 +32,14 @@ public final class BindingRights {
      * @param bound the user in the binding Secret now, empty text for none; empty while there is no Secret
      */
     public static boolean isClient(RedisCluster cluster, Optional<String> bound) {
-        List<Condition> before = Optional.ofNullable(cluster.getStatus())
-                .map(RedisClusterStatus::getConditions)
-                .orElse(List.of());
+        List<Condition> before = ClusterSpec.conditions(cluster);
         return Optional.ofNullable(cluster.getSpec().getAuth().getBindingUser())
                 .map(BindingUser.Client::equals)
                 .or(() -> bound.map(user -> !user.equals(Passwords.DEFAULT_USER)))
-                .orElseGet(() -> Conditions.find(before, TYPE)
-                        .map(condition -> !Set.of(UNRESTRICTED, ADMINISTRATOR).contains(condition.getReason()))
+                .orElseGet(() -> BindingRestricted.TYPE
+                        .findIn(before)
+                        .map(condition -> !BindingRestricted.BINDING_UNRESTRICTED.matches(condition)
+                                && !BindingRestricted.ADMINISTRATOR.matches(condition))
                         .orElse(before.isEmpty()));
     }
 
@@ -51,21 +48,16 @@ public final class BindingRights {
         String secret = "the Secret " + ClusterNames.bindingSecret(cluster);
         if (isClient(cluster, bound)) {
             return bound.filter(ClientUser.NAME::equals).isPresent()
-                    ? isTrue(TYPE, "Client", secret + " holds an application user that cannot reconfigure the server")
-                    : isFalse(
-                            TYPE,
-                            "NotApplied",
+                    ? BindingRestricted.CLIENT.with(
+                            secret + " holds an application user that cannot reconfigure the server")
+                    : BindingRestricted.NOT_APPLIED.with(
                             secret + " does not hold the application user yet; if this persists, "
                                     + "see the condition ConfigurationApplied");
         }
         return cluster.getSpec().getAuth().getBindingUser() != null
-                ? isFalse(
-                        TYPE,
-                        ADMINISTRATOR,
+                ? BindingRestricted.ADMINISTRATOR.with(
                         secret + " holds the default user with full permissions, as the spec requests")
-                : isFalse(
-                        TYPE,
-                        UNRESTRICTED,
+                : BindingRestricted.BINDING_UNRESTRICTED.with(
                         secret + " holds the default user with full permissions. Set spec.auth.bindingUser to "
                                 + "Client if only apps use it, or else to Administrator");
     }

@@ -1,4 +1,6 @@
 package io.redtier.operator.rediscluster.model;
 
-/** An error that keeps a spec from being applied until a person corrects it: a CamelCase reason and what to do. */
-public record BlockingError(String reason, String message) {}
+import io.redtier.crds.conditions.Reason;
+
+/** An error that keeps a spec from being applied until a person corrects it: the reason and the remedy. */
+public record BlockingError(Reason reason, String message) {}

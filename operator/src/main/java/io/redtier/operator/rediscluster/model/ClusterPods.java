@@ -5,10 +5,12 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.connection.PodOwnership;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,7 +65,7 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
                 dataReplicas,
                 refs(ours, Labels.SENTINEL, Set.of(), pod -> ""),
                 ours.stream()
-                        .filter(ClusterPods::isReady)
+                        .filter(Readiness::isPodReady)
                         .map(pod -> pod.getMetadata().getName())
                         .collect(Collectors.toUnmodifiableSet()));
     }
@@ -100,7 +102,7 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
     private static List<PodRef> withAbsent(RedisCluster cluster, int expected, List<PodRef> existing) {
         Map<Integer, PodRef> byOrdinal = new HashMap<>();
         for (int i = 0; i < expected; i++) {
-            byOrdinal.put(i, PodRef.absent(ClusterNames.primary(cluster) + "-" + i, i));
+            byOrdinal.put(i, PodRef.absent(ClusterNames.primary(cluster) + "-" + i));
         }
         existing.forEach(pod -> byOrdinal.put(pod.ordinal(), pod));
         List<PodRef> all = new ArrayList<>(byOrdinal.values());
@@ -109,10 +111,8 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
     }
 
     private static PodRef ref(Pod pod, String container, Set<String> unbound, String zone) {
-        String name = pod.getMetadata().getName();
         return new PodRef(
-                name,
-                Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)),
+                pod.getMetadata().getName(),
                 pod.getMetadata().getUid(),
                 Optional.ofNullable(pod.getStatus().getPodIP()).orElse(""),
                 isRunning(pod, container),
@@ -121,9 +121,10 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
                         .anyMatch(claim -> claim != null && unbound.contains(claim.getClaimName())),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 pod.getMetadata().getLabels().getOrDefault(Labels.ROLE, ""),
-                pod.getMetadata().getLabels().getOrDefault(Labels.SHARD, ""),
-                Optional.ofNullable(pod.getSpec().getNodeName()).orElse(""),
-                zone);
+                new PodPlacement(
+                        Optional.ofNullable(pod.getSpec().getNodeName()).orElse(""),
+                        zone,
+                        pod.getMetadata().getLabels().getOrDefault(Labels.SHARD, "")));
     }
 
     private static boolean isRunning(Pod pod, String container) {
@@ -133,12 +134,6 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
                         .filter(status -> container.equals(status.getName()))
                         .anyMatch(status ->
                                 status.getState() != null && status.getState().getRunning() != null);
-    }
-
-    private static boolean isReady(Pod pod) {
-        return pod.getStatus().getConditions() != null
-                && pod.getStatus().getConditions().stream()
-                        .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus()));
     }
 
     /** The pod that was the primary last, by what the status says. */

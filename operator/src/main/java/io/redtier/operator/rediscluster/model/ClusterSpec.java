@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.model;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
@@ -8,6 +9,7 @@ import io.redtier.crds.rediscluster.ExporterSpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.operator.migration.model.Following;
@@ -19,6 +21,7 @@ import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.operator.rediscluster.sharding.SourceLayout;
 import io.redtier.runtime.document.Durations;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -64,6 +67,13 @@ public final class ClusterSpec {
     /** The directives of {@code spec.config} that count, by the names that all servers know. */
     public static SortedMap<String, String> config(RedisCluster cluster) {
         return DirectiveNames.canonical(cluster.getSpec().getConfig());
+    }
+
+    /** Returns the conditions of the stored status, which are empty for a new RedisCluster. */
+    public static List<Condition> conditions(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(RedisClusterStatus::getConditions)
+                .orElse(List.of());
     }
 
     public static boolean isPaused(RedisCluster cluster) {
@@ -217,5 +227,11 @@ public final class ClusterSpec {
                         : null,
                 keepsData(cluster),
                 approved(cluster));
+    }
+
+    /** Returns the command that approves the request with this ID. */
+    public static String approvalCommand(RedisCluster cluster, String id) {
+        return "kubectl annotate rdc " + cluster.getMetadata().getName() + " -n "
+                + cluster.getMetadata().getNamespace() + " --overwrite " + APPROVE + "=" + id;
     }
 }

@@ -1,13 +1,17 @@
 package io.redtier.operator.rediscluster.model;
 
+import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.rediscluster.EndpointsStatus;
 import io.redtier.crds.rediscluster.ExternalAccessSpec;
 import io.redtier.crds.rediscluster.ExternalAccessType;
+import io.redtier.crds.rediscluster.IpFamily;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
@@ -38,12 +42,26 @@ public final class ExternalHost {
         }
         List<String> nodes = context.getSecondaryResourcesAsStream(Pod.class)
                 .filter(pod -> pod.getStatus() != null && pod.getStatus().getHostIP() != null)
-                .map(pod -> pod.getStatus().getHostIP())
+                .flatMap(pod -> nodeAddress(pod.getStatus(), spec).stream())
                 .sorted()
                 .toList();
         // Any node will do, but another one means another certificate and other addresses for clients.
-        return before.filter(host -> nodes.isEmpty() || nodes.contains(host) || isNode(host, context))
+        return before.filter(host -> hasFamily(host, spec))
+                .filter(host -> nodes.isEmpty() || nodes.contains(host) || isNode(host, context))
                 .or(() -> nodes.stream().findFirst());
+    }
+
+    /** Returns the first address of the pod's Kubernetes node on which the Service has its node ports. */
+    private static Optional<String> nodeAddress(PodStatus pod, ExternalAccessSpec spec) {
+        return Stream.concat(
+                        Stream.of(pod.getHostIP()), pod.getHostIPs().stream().map(HostIP::getIp))
+                .filter(address -> hasFamily(address, spec))
+                .findFirst();
+    }
+
+    private static boolean hasFamily(String address, ExternalAccessSpec spec) {
+        return spec.getIpFamilies() == null
+                || spec.getIpFamilies().contains(address.contains(":") ? IpFamily.IPv6 : IpFamily.IPv4);
     }
 
     /** That of the other type is of no use; it is known by its port, for only load balancers have Redis' own. */
@@ -53,7 +71,7 @@ public final class ExternalHost {
                 .map(RedisClusterStatus::getEndpoints)
                 .map(EndpointsStatus::getExternal)
                 .filter(endpoint -> endpoint.endsWith(":" + RedisPorts.REDIS) == balanced)
-                .map(endpoint -> endpoint.substring(0, endpoint.lastIndexOf(':')));
+                .map(ExternalAddresses::host);
     }
 
     /** Whether a Kubernetes node has the address; where this operator may not look, it is taken to have it still. */

@@ -3,12 +3,12 @@ package io.redtier.operator.rediscluster.model;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.operator.PasswordEntry;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.PasswordConsent;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 
 /** Finds the password of a RedisCluster. Stateless. */
@@ -39,7 +39,8 @@ public final class Passwords {
         if (secret != null && !PasswordConsent.isGiven(cluster, ref, secret)) {
             secrets.forget(cluster);
             return Optional.of(new BlockingError(
-                    PasswordConsent.MISSING, PasswordConsent.objection(cluster, "spec.auth.passwordSecretRef", ref)));
+                    ConfigurationApplied.SECRET_NOT_ALLOWED,
+                    PasswordConsent.objection(cluster, "spec.auth.passwordSecretRef", ref)));
         }
         Optional<String> password = PasswordEntry.read(secret, key);
         String create =
@@ -47,7 +48,7 @@ public final class Passwords {
         if (password.isEmpty()) {
             secrets.forget(cluster);
             return Optional.of(new BlockingError(
-                    "SecretMissing",
+                    ConfigurationApplied.SECRET_MISSING,
                     "spec.auth.passwordSecretRef: "
                             + (secret == null
                                     ? "there is no Secret " + name + " in namespace " + namespace
@@ -57,7 +58,7 @@ public final class Passwords {
         if (!PasswordEntry.isUsable(password.get())) {
             secrets.forget(cluster);
             return Optional.of(new BlockingError(
-                    "PasswordRefused",
+                    ConfigurationApplied.PASSWORD_REFUSED,
                     "spec.auth.passwordSecretRef: the password under " + key + " in the Secret " + name
                             + " begins or ends with a space, or contains a line break or another control "
                             + "character, which files and scripts would drop; replace it: " + create
@@ -93,9 +94,7 @@ public final class Passwords {
                 .inNamespace(cluster.getMetadata().getNamespace())
                 .withName(ClusterNames.authSecret(cluster))
                 .edit(secret -> new SecretBuilder(secret)
-                        .addToData(
-                                ClusterNames.PASSWORD_KEY,
-                                Base64.getEncoder().encodeToString(password.getBytes(StandardCharsets.UTF_8)))
+                        .addToData(ClusterNames.PASSWORD_KEY, SecretData.encode(password))
                         .build());
     }
 

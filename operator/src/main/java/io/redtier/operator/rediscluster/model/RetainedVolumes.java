@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.model;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
  * pure functions.
  */
 public record RetainedVolumes(List<KeptVolume> all) {
-
-    static final String OTHER_MODE = "VolumesOfAnotherMode";
 
     /** @param note empty when nobody has written down what it holds */
     public record KeptVolume(PersistentVolumeClaim claim, int ordinal, Optional<VolumeNote> note) {
@@ -130,7 +129,7 @@ public record RetainedVolumes(List<KeptVolume> all) {
         String namespace = cluster.getMetadata().getNamespace();
         Mode held = others.get(0).note().orElseThrow().mode();
         return Optional.of(new BlockingError(
-                OTHER_MODE,
+                ConfigurationApplied.VOLUMES_OF_ANOTHER_MODE,
                 "the volumes retained from a previous RedisCluster " + name + " hold data in " + held + " mode, which "
                         + cluster.getSpec().getMode() + " mode cannot read: "
                         + others.stream().map(KeptVolume::name).collect(Collectors.joining(", "))

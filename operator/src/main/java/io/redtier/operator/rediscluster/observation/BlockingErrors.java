@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.AggregatedOperatorException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.RefusedDirectives;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -35,14 +36,6 @@ import org.jboss.logging.Logger;
 /** Errors that keep a spec from being applied, for people. Stateless. */
 public final class BlockingErrors {
 
-    public static final String APPLY_FAILED = "ApplyFailed";
-
-    /** A part of the spec is not taken, although the RedisCluster itself was valid. */
-    public static final String APPLY_REFUSED = "ApplyRefused";
-
-    /** Objects of others have a name that the RedisCluster needs. */
-    public static final String NAME_TAKEN = "NameTaken";
-
     private static final Logger LOG = Logger.getLogger(BlockingErrors.class);
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             Service.class,
@@ -62,7 +55,7 @@ public final class BlockingErrors {
         Optional<BlockingError> password = Passwords.findGiven(cluster, secrets, context);
         if (!refused.isEmpty()) {
             return Optional.of(new BlockingError(
-                    "Refused",
+                    ConfigurationApplied.REFUSED,
                     RefusedDirectives.describe(refused)
                             + ". Until then, only the users of this generation are applied"));
         }
@@ -91,7 +84,8 @@ public final class BlockingErrors {
     private static BlockingError failure(AggregatedOperatorException e) {
         LOG.warn("Could not apply the resources of a RedisCluster", e);
         return new BlockingError(
-                APPLY_FAILED, "applying the spec failed and will be retried automatically: " + e.getMessage());
+                ConfigurationApplied.APPLY_FAILED,
+                "applying the spec failed and will be retried automatically: " + e.getMessage());
     }
 
     /** The error that follows from conflicts among {@code failures}; empty when a retry can overcome them. */
@@ -121,7 +115,7 @@ public final class BlockingErrors {
         return taken.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
-                        NAME_TAKEN,
+                        ConfigurationApplied.NAME_TAKEN,
                         "a name that this RedisCluster needs is taken by an object that it does not own: " + taken
                                 + " in namespace "
                                 + cluster.getMetadata().getNamespace()
@@ -158,7 +152,7 @@ public final class BlockingErrors {
                 .sorted()
                 .collect(Collectors.joining("; "));
         return Optional.of(new BlockingError(
-                APPLY_REFUSED,
+                ConfigurationApplied.APPLY_REFUSED,
                 "the API server rejected part of the spec (the rest is applied): " + words
                         + ". Correct the spec or the rule that forbids it; the operator retries automatically"));
     }

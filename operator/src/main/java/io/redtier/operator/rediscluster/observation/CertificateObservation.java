@@ -1,9 +1,11 @@
 package io.redtier.operator.rediscluster.observation;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.redis.LoadedTrust;
 import io.redtier.operator.rediscluster.redis.ServedCertificates;
@@ -12,14 +14,15 @@ import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.ObservedTrust;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.tls.TlsPods;
-import io.redtier.operator.status.StatusCondition;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Observes which certificates the pods present and which CAs they trust, for the next step of a change of trust. Thread-safe. */
-public final class CertificateObservation {
+@Singleton
+public final class CertificateObservation implements ConditionSource {
 
     private final Certificates certificates;
     private final ServedCertificates served;
@@ -35,7 +38,9 @@ public final class CertificateObservation {
     }
 
     /** Records the observation, and returns the condition CertificatesValid; empty without TLS. */
-    public Optional<StatusCondition> observe(RedisCluster cluster, Observed seen, Context<RedisCluster> context) {
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+        Observed seen = Observed.of(context);
         Optional<TlsFiles> wanted =
                 Certificates.files(context).filter(files -> seen.config().speaksTls(seen.configured()));
         Optional<Transport.Tls> tls = seen.credentials().transport().tls();

@@ -44,18 +44,6 @@ import java.util.stream.Stream;
  *
  * @param nodes one entry for every data pod that is wanted or exists
  * @param plan what is to be done
- * @param shortcomings what the topology lacks, a sentence each
- * @param ownership who owns which slots; empty unless the mode is Cluster
- * @param whole whether the topology lacks nothing that pods could be waiting for; a change of shards that has come to a
- *     stand is nothing of that kind
- * @param resizing whether the number of shards or replicas is being changed, which takes a while, and nothing is amiss
- * @param dataPods how many data pods there have to be now; more than the spec asks for while one still has to hand over
- * @param barred names of the pods that sentinels are not to promote
- * @param failingOver whether a sentinel is promoting a replica
- * @param groups the primaries that answer, each with those in sync with it
- * @param sentinels addresses of the sentinels that answer
- * @param quorum whether they could fail over
- * @param sole data that would be lost with a pod
  * @param later steps that wait for others, or for a person
  * @param approvalNeeded what a person has to approve for that; empty when nothing
  * @param copy the Redis nodes that replicate from the source; empty unless {@link Following#hasCopy} holds
@@ -63,55 +51,45 @@ import java.util.stream.Stream;
 public record ClusterObservation(
         List<NodeView> nodes,
         Plan plan,
-        List<String> shortcomings,
-        boolean whole,
-        Optional<SlotOwnership> ownership,
-        boolean resizing,
-        int dataPods,
-        Set<String> barred,
-        boolean failingOver,
-        List<ReplicationGroup> groups,
-        List<String> sentinels,
-        SentinelQuorum quorum,
-        SoleCopies sole,
+        Health health,
+        Topology topology,
+        Sentinels sentinels,
         List<Step> later,
         Optional<Problem> approvalNeeded,
         Optional<SourceCopy> copy) {
 
-    /** Creates the observation of a RedisCluster that follows no source. */
-    public ClusterObservation(
-            List<NodeView> nodes,
-            Plan plan,
-            List<String> shortcomings,
-            boolean whole,
-            Optional<SlotOwnership> ownership,
-            boolean resizing,
-            int dataPods,
-            Set<String> barred,
-            boolean failingOver,
-            List<ReplicationGroup> groups,
-            List<String> sentinels,
-            SentinelQuorum quorum,
-            SoleCopies sole,
-            List<Step> later,
-            Optional<Problem> approvalNeeded) {
-        this(
-                nodes,
-                plan,
-                shortcomings,
-                whole,
-                ownership,
-                resizing,
-                dataPods,
-                barred,
-                failingOver,
-                groups,
-                sentinels,
-                quorum,
-                sole,
-                later,
-                approvalNeeded,
-                Optional.empty());
+    /**
+     * How the observed topology differs from the spec.
+     *
+     * @param shortcomings what the topology lacks, a sentence each
+     * @param whole whether the topology lacks nothing that pods could be waiting for; a change of shards that has come to a
+     *     stand is nothing of that kind
+     * @param resizing whether the number of shards or replicas is being changed, which takes a while, and nothing is amiss
+     */
+    public record Health(List<String> shortcomings, boolean whole, boolean resizing) {}
+
+    /**
+     * How the data is distributed over the Redis pods.
+     *
+     * @param ownership who owns which slots; empty unless the mode is Cluster
+     * @param groups the primaries that answer, each with those in sync with it
+     * @param dataPods how many data pods there have to be now; more than the spec asks for while one still has to hand over
+     * @param sole data that would be lost with a pod
+     */
+    public record Topology(
+            Optional<SlotOwnership> ownership, List<ReplicationGroup> groups, int dataPods, SoleCopies sole) {}
+
+    /**
+     * The state of the sentinels.
+     *
+     * @param addresses of the sentinels that answer
+     * @param quorum whether they could fail over
+     * @param barred names of the pods that sentinels are not to promote
+     * @param failingOver whether a sentinel is promoting a replica
+     */
+    public record Sentinels(List<String> addresses, SentinelQuorum quorum, Set<String> barred, boolean failingOver) {
+
+        static final Sentinels NONE = new Sentinels(List.of(), SentinelQuorum.NONE, Set.of(), false);
     }
 
     /** Removes the last pods, by the number of replicas of the StatefulSet. */
@@ -131,9 +109,10 @@ public record ClusterObservation(
     public ClusterObservation with(
             RollingUpdate rollingUpdate, MaintenanceWindow window, Duration deadline, Instant now) {
         Next next = rollingUpdate
-                .brokenSentinels(quorum.cutOff(), groups)
+                .brokenSentinels(sentinels.quorum().cutOff(), topology.groups())
                 .or(() -> rollingUpdate.emptyPods(awaitingCopy()))
-                .orElseGet(() -> rollingUpdate.next(isCalm(), whole, loading(), groups, sole));
+                .orElseGet(() ->
+                        rollingUpdate.next(isCalm(), health.whole(), loading(), topology.groups(), topology.sole()));
         Predicate<Step> waits = step -> window.holds(step)
                 && !(rollingUpdate.restartsSentinel(step) && window.allows(Disruption.SENTINEL_RESTART));
         return with(
@@ -145,7 +124,7 @@ public record ClusterObservation(
                 next.problem()
                         .or(() -> later.size() == deferred().size()
                                 ? Optional.empty()
-                                : rollingUpdate.withoutReplicas(sole, loading(), deadline, now)));
+                                : rollingUpdate.withoutReplicas(topology.sole(), loading(), deadline, now)));
     }
 
     private static Stream<Step> deferred(List<Step> steps, Predicate<Step> waits) {
@@ -178,7 +157,7 @@ public record ClusterObservation(
     /** The same with the failover that a person asks for, once there is nothing else to do. */
     public ClusterObservation with(Optional<FailoverRequest> request) {
         return request.filter(one -> isCalm() && !isReadOnlyCopy())
-                .flatMap(one -> one.step(groups))
+                .flatMap(one -> one.step(topology.groups()))
                 .map(step -> with(List.of(step), later, approvalNeeded))
                 .orElse(this);
     }
@@ -214,17 +193,9 @@ public record ClusterObservation(
         return new ClusterObservation(
                 nodes,
                 new Plan(plan.primary(), steps, plan.problems(), plan.epoch()),
-                shortcomings,
-                whole,
-                ownership,
-                resizing,
-                dataPods,
-                barred,
-                failingOver,
-                groups,
+                health,
+                topology,
                 sentinels,
-                quorum,
-                sole,
                 newLater,
                 newApproval,
                 newCopy);
@@ -253,7 +224,7 @@ public record ClusterObservation(
     }
 
     public Set<String> primaries() {
-        return groups.stream().map(ReplicationGroup::primary).collect(Collectors.toSet());
+        return topology.groups().stream().map(ReplicationGroup::primary).collect(Collectors.toSet());
     }
 
     /**
@@ -261,11 +232,11 @@ public record ClusterObservation(
      * what keeps them from acknowledging writes must not be set back.
      */
     List<NodeView> undisputed() {
-        return ownership.isPresent()
+        return topology.ownership().isPresent()
                 ? nodes
                 : nodes.stream()
-                        .filter(node ->
-                                !node.isPrimary() || !failingOver && primaries().contains(node.pod()))
+                        .filter(node -> !node.isPrimary()
+                                || !sentinels.failingOver() && primaries().contains(node.pod()))
                         .toList();
     }
 
@@ -273,7 +244,7 @@ public record ClusterObservation(
     public Set<String> loading() {
         return nodes.stream()
                 .filter(node -> node.state() == State.LOADING
-                        || node.data().copying()
+                        || node.data().link().copying()
                         || isReadOnlyCopy() && node.isUp() && !node.data().linkUp())
                 .map(NodeView::pod)
                 .collect(Collectors.toSet());

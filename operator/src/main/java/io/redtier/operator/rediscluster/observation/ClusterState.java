@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -33,9 +36,6 @@ public record ClusterState(
         Optional<BlockingError> barrier,
         KubernetesFaults faults) {
 
-    /** Reason of the condition Ready while a primary answers writes with an error. */
-    public static final String WRITES_REJECTED = "WritesRejected";
-
     /** Creates the state of a RedisCluster whose claims and Kubernetes nodes have no fault. */
     public ClusterState(
             Optional<BlockingError> error,
@@ -51,6 +51,12 @@ public record ClusterState(
     public static ClusterState of(
             Optional<BlockingError> error, Rollout rollout, ClusterObservation nodes, ClusterPods pods) {
         return new ClusterState(error, rollout, nodes, pods.ready(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the state in the current reconciliation, for a {@code ConditionSource}. */
+    public static ClusterState of(Context<RedisCluster> context) {
+        return context.managedWorkflowAndDependentResourceContext()
+                .getMandatory(ClusterState.class, ClusterState.class);
     }
 
     /** The same after the plan was carried out. */
@@ -77,7 +83,7 @@ public record ClusterState(
     }
 
     public List<String> shortcomings() {
-        return observation.shortcomings();
+        return observation.health().shortcomings();
     }
 
     /** The nodes that answer, and report that they do not serve all clients. */
@@ -102,7 +108,7 @@ public record ClusterState(
 
     /** The shards whose primary is ready; empty unless the mode is Cluster. */
     public List<Shard> servingShards() {
-        return observation.ownership().map(SlotOwnership::shards).orElse(List.of()).stream()
+        return observation.topology().ownership().map(SlotOwnership::shards).orElse(List.of()).stream()
                 .filter(shard -> readyPods.contains(shard.primary().pod()))
                 .toList();
     }
@@ -126,18 +132,18 @@ public record ClusterState(
                 .toList();
         return rejecting.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new BlockingError(WRITES_REJECTED, String.join("; ", rejecting)));
+                : Optional.of(new BlockingError(Ready.WRITES_REJECTED, String.join("; ", rejecting)));
     }
 
     private Optional<BlockingError> clusterDown() {
         List<String> down = servingShards().stream()
-                .filter(shard -> !shard.primary().stateOk())
+                .filter(shard -> !shard.primary().vitals().stateOk())
                 .map(shard -> shard.primary().pod())
                 .toList();
         return down.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
-                        "SlotsUnserved",
+                        Ready.SLOTS_UNSERVED,
                         "these primaries answer CLUSTERDOWN, because they cannot reach enough of the other primaries: "
                                 + String.join(", ", down)));
     }
@@ -147,7 +153,7 @@ public record ClusterState(
         if (observation.isReadOnlyCopy()) {
             return false;
         }
-        return observation.ownership().isEmpty()
+        return observation.topology().ownership().isEmpty()
                 ? primary().filter(node -> readyPods.contains(node.pod())).isPresent()
                 : servingShards().stream()
                                 .mapToInt(shard -> shard.slots().count())
@@ -157,7 +163,7 @@ public record ClusterState(
 
     /** Names the primaries, for people; only while there are any. */
     public String whoServes() {
-        return observation.ownership().isEmpty()
+        return observation.topology().ownership().isEmpty()
                 ? primary().orElseThrow().pod() + " accepts writes"
                 : servingShards().size() + " primaries accept writes for all " + Slots.COUNT + " slots";
     }

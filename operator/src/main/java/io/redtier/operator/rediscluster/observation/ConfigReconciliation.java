@@ -2,7 +2,9 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.network.Zones;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
@@ -11,6 +13,7 @@ import io.redtier.operator.rediscluster.execution.LiveConfigSync.SyncResult;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.network.AvailabilityZones;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -33,6 +36,7 @@ public final class ConfigReconciliation {
     private final TlsMove tls;
     private final ConfigChange change;
     private final ObservedNodeConfig readings;
+    private final Zones zones;
 
     /**
      * @param tls how the nodes are to be spoken to
@@ -40,7 +44,13 @@ public final class ConfigReconciliation {
      * @param load the same for their load
      */
     ConfigReconciliation(
-            RedisCluster cluster, Context<RedisCluster> context, TlsMove tls, boolean users, boolean load) {
+            RedisCluster cluster,
+            Context<RedisCluster> context,
+            TlsMove tls,
+            boolean users,
+            boolean load,
+            Zones zones) {
+        this.zones = zones;
         this.cluster = cluster;
         this.context = context;
         this.tls = tls;
@@ -49,6 +59,7 @@ public final class ConfigReconciliation {
         names.add(RedisConf.MAXMEMORY);
         names.add(RedisConf.PRIORITY);
         names.add(RedisConf.REPLICAS_TO_WRITE);
+        names.add(AvailabilityZones.DIRECTIVE);
         this.readings = new ObservedNodeConfig(names, users, load);
     }
 
@@ -86,18 +97,24 @@ public final class ConfigReconciliation {
             ClusterObservation observation,
             ClusterPods pods) {
         List<NodeView> nodes = observation.undisputed();
+        Set<Pod> all = context.getSecondaryResources(Pod.class);
         SyncResult synced = liveConfig.sync(
                 credentials,
                 change,
                 nodes,
                 readings,
-                RedisConf.byPod(cluster, context.getSecondaryResources(Pod.class), observation.barred(), readings::of));
+                AvailabilityZones.addTo(
+                        RedisConf.byPod(cluster, all, observation.sentinels().barred(), readings::of),
+                        cluster,
+                        all,
+                        readings::of,
+                        pod -> zones.of(pod, context.getClient())));
         List<String> unknown = synced.unknown().entrySet().stream()
                 .map(entry -> "spec.config." + entry.getKey() + ": there is no such directive in " + entry.getValue()
                         + "; remove it")
                 .toList();
         Result result = new Result(
-                synced.refusal().map(message -> new BlockingError("Refused", message)),
+                synced.refusal().map(message -> new BlockingError(ConfigurationApplied.REFUSED, message)),
                 Optional.empty(),
                 List.copyOf(synced.done()),
                 unknown);

@@ -3,15 +3,16 @@ package io.redtier.operator.rediscluster.observation;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Health;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Sentinels;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Topology;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SourceCopy;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sentinel.FollowerPlanner;
-import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Builds the observation of a RedisCluster in Standalone or Sentinel mode that holds the copy of a source. Pure. */
 final class FollowerObservation {
@@ -33,17 +34,13 @@ final class FollowerObservation {
         return new ClusterObservation(
                 view.nodes(),
                 promoting ? new Plan(planner.follower(), planner.promotion(), List.of()) : planner.plan(),
-                shortcomings,
-                shortcomings.isEmpty(),
-                Optional.empty(),
-                false,
-                planner.podsNeeded(dataReplicas),
-                Set.of(),
-                false,
-                planner.group().stream().toList(),
-                List.of(),
-                SentinelQuorum.NONE,
-                DataAtRisk.of(cluster, view.nodes()),
+                new Health(shortcomings, shortcomings.isEmpty(), false),
+                new Topology(
+                        Optional.empty(),
+                        planner.group().stream().toList(),
+                        planner.podsNeeded(dataReplicas),
+                        DataAtRisk.of(cluster, view.nodes())),
+                Sentinels.NONE,
                 List.of(),
                 Optional.empty(),
                 Optional.of(new SourceCopy(planner.follower().stream().toList(), planner.promotion(), false)));

@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.connection.Transport;
+import io.redtier.operator.network.Zones;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
@@ -14,10 +16,7 @@ import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
-import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
-import io.redtier.operator.rediscluster.model.Zones;
-import io.redtier.operator.rediscluster.podtemplate.PodTemplateCheck;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
@@ -25,17 +24,18 @@ import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsMove;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Observes a RedisCluster: its spec, its pods, and what each node says. Thread-safe. */
+@Singleton
 public final class ObservationStep {
 
     private final TopologyObserver observer;
     private final PlanExecution execution;
-    private final ReferencedSecrets secrets;
-    private final PodTemplateCheck podTemplates;
+    private final SpecValidation validation;
     private final UserReconciliation users;
     private final Certificates certificates;
     private final PeakMeter peaks;
@@ -43,26 +43,23 @@ public final class ObservationStep {
     private final Duration fileRefresh;
     private final Zones zones = new Zones();
 
-    /** @param fileRefresh how long it takes until pods have a changed file */
-    public ObservationStep(
+    ObservationStep(
             TopologyObserver observer,
             PlanExecution execution,
-            ReferencedSecrets secrets,
-            PodTemplateCheck podTemplates,
+            SpecValidation validation,
             UserReconciliation users,
             Certificates certificates,
             PeakMeter peaks,
             Clock clock,
-            Duration fileRefresh) {
+            OperatorConfig config) {
         this.observer = observer;
         this.execution = execution;
-        this.secrets = secrets;
-        this.podTemplates = podTemplates;
+        this.validation = validation;
         this.users = users;
         this.certificates = certificates;
         this.peaks = peaks;
         this.clock = clock;
-        this.fileRefresh = fileRefresh;
+        this.fileRefresh = config.rediscluster().fileRefresh();
     }
 
     /**
@@ -84,6 +81,11 @@ public final class ObservationStep {
             boolean needsCopies,
             ClusterPods pods,
             ClusterObservation nodes) {
+
+        /** Returns the observation of the current reconciliation, for a {@code ConditionSource}. */
+        public static Observed of(Context<RedisCluster> context) {
+            return context.managedWorkflowAndDependentResourceContext().getMandatory(Observed.class, Observed.class);
+        }
 
         public Observed with(ConfigReconciliation.Result result) {
             return new Observed(error, credentials, config, result, needsCopies, pods, nodes);
@@ -107,9 +109,7 @@ public final class ObservationStep {
             MaintenanceWindow window,
             Context<RedisCluster> context) {
         Optional<BlockingError> certificate = certificates.prepare(cluster, acts, context);
-        Optional<BlockingError> error = BlockingErrors.inSpec(cluster, secrets, context)
-                .or(() -> certificate)
-                .or(() -> podTemplates.error(cluster, context.getClient()));
+        Optional<BlockingError> error = validation.error(cluster, certificate, context);
         users.prepare(cluster, acts, context);
         TlsMove tls =
                 NodeConfig.tls(cluster, window.allows(Disruption.TLS_SWITCH), context, clock.instant(), fileRefresh);
@@ -117,7 +117,7 @@ public final class ObservationStep {
         boolean readsUsers = acts && users.isDue(cluster, pods(cluster, context), context);
         boolean readsLoad = cluster.getSpec().getAutoscaling() != null
                 || acts && peaks.isDue(cluster.getMetadata().getUid());
-        ConfigReconciliation config = new ConfigReconciliation(cluster, context, tls, readsUsers, readsLoad);
+        ConfigReconciliation config = new ConfigReconciliation(cluster, context, tls, readsUsers, readsLoad, zones);
         return observe(cluster, error, credentials, config, needsCopies, context);
     }
 

@@ -3,6 +3,9 @@ package io.redtier.operator.rediscluster.observation;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RecordedEpoch;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Health;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Sentinels;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Topology;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
@@ -52,19 +55,16 @@ final class PrimaryObservation {
         return new ClusterObservation(
                 view.nodes(),
                 plan,
-                shortcomings,
-                shortcomings.isEmpty(),
-                Optional.empty(),
-                resizing,
-                scaleIn.podsNeeded(),
-                Stream.concat(scaleIn.barred().stream(), EmptyReplicas.of(view, spec).stream())
-                        .collect(Collectors.toUnmodifiableSet()),
-                view.watches().anyMatch(Watch::failingOver),
-                groups,
-                currentSentinels(view),
-                quorum,
-                DataAtRisk.of(cluster, view.nodes()),
+                new Health(shortcomings, shortcomings.isEmpty(), resizing),
+                new Topology(Optional.empty(), groups, scaleIn.podsNeeded(), DataAtRisk.of(cluster, view.nodes())),
+                new Sentinels(
+                        currentSentinels(view),
+                        quorum,
+                        Stream.concat(scaleIn.barred().stream(), EmptyReplicas.of(view, spec).stream())
+                                .collect(Collectors.toUnmodifiableSet()),
+                        view.watches().anyMatch(Watch::failingOver)),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

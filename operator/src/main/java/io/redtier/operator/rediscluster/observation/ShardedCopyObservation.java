@@ -4,16 +4,17 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Health;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Sentinels;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Topology;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SourceCopy;
-import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
 import io.redtier.operator.rediscluster.sharding.CopyPlanner;
 import io.redtier.operator.rediscluster.sharding.ShardsSpec;
 import io.redtier.operator.rediscluster.sharding.ShardsView;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What follows from the Redis nodes of a RedisCluster in Cluster mode that follows a source. Pure. */
 final class ShardedCopyObservation {
@@ -33,18 +34,14 @@ final class ShardedCopyObservation {
                 view.pods(),
                 planner.map(one -> one.plan(Following.isPromoting(cluster)))
                         .orElseGet(() -> new Plan(Optional.empty(), List.of(), List.of())),
-                shortcomings,
                 // No pod is replaced for a new template during a promotion.
-                shortcomings.isEmpty() && !Following.isPromoting(cluster),
-                Optional.of(SlotOwnership.of(view)),
-                false,
-                planner.map(one -> one.podsNeeded(dataReplicas, copied)).orElse(spec.pods()),
-                Set.of(),
-                false,
-                List.of(),
-                List.of(),
-                SentinelQuorum.NONE,
-                DataAtRisk.of(cluster, view.pods()),
+                new Health(shortcomings, shortcomings.isEmpty() && !Following.isPromoting(cluster), false),
+                new Topology(
+                        Optional.of(SlotOwnership.of(view)),
+                        List.of(),
+                        planner.map(one -> one.podsNeeded(dataReplicas, copied)).orElse(spec.pods()),
+                        DataAtRisk.of(cluster, view.pods())),
+                Sentinels.NONE,
                 List.of(),
                 Optional.empty(),
                 Optional.of(

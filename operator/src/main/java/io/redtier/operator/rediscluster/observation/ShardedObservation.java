@@ -3,10 +3,12 @@ package io.redtier.operator.rediscluster.observation;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Health;
 import io.redtier.operator.rediscluster.observation.ClusterObservation.ScaleTo;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Sentinels;
+import io.redtier.operator.rediscluster.observation.ClusterObservation.Topology;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
-import io.redtier.operator.rediscluster.sentinel.SentinelQuorum;
 import io.redtier.operator.rediscluster.sharding.Shard;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
@@ -17,7 +19,6 @@ import io.redtier.operator.rediscluster.sharding.ShardsView;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What follows from the nodes of a Redis Cluster. Pure. */
 public final class ShardedObservation {
@@ -41,25 +42,25 @@ public final class ShardedObservation {
         return new ClusterObservation(
                 view.pods(),
                 plan,
-                ShardsHealth.shortcomings(view, spec),
-                ShardsHealth.shortcomings(view, asItIs).isEmpty(),
-                Optional.of(ownership),
-                ShardsHealth.isResharding(view, spec),
-                ShardsPlanner.podsNeeded(view, spec, dataReplicas),
-                Set.of(),
-                false,
-                ownership.shards().stream()
-                        .map(shard -> replicationGroup(shard, ownership, spec))
-                        .toList(),
-                List.of(),
-                SentinelQuorum.NONE,
-                DataAtRisk.of(cluster, view.pods()),
+                new Health(
+                        ShardsHealth.shortcomings(view, spec),
+                        ShardsHealth.shortcomings(view, asItIs).isEmpty(),
+                        ShardsHealth.isResharding(view, spec)),
+                new Topology(
+                        Optional.of(ownership),
+                        ownership.shards().stream()
+                                .map(shard -> replicationGroup(shard, ownership, spec))
+                                .toList(),
+                        ShardsPlanner.podsNeeded(view, spec, dataReplicas),
+                        DataAtRisk.of(cluster, view.pods())),
+                Sentinels.NONE,
                 spec.equals(asked)
                         ? List.of()
                         : List.of(new ScaleTo(
                                 asked.pods(),
                                 "scaling waits until all pods that need it are replaced, so that a replica can"
                                         + " replace each primary that is restarted")),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.crds.conditions.RedisClusterConditions.VolumesDurable;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -25,15 +26,6 @@ import java.util.stream.Collectors;
  * whichever step wants to delete it. Pure.
  */
 public final class VolumeReplacement {
-
-    /** The condition, which is present only while a claim is being deleted. */
-    public static final String CONDITION = "VolumesDurable";
-
-    /** Reason: the last copy of some data is on a volume that is being deleted. */
-    public static final String LAST_COPY = "ClaimDeleted";
-
-    /** Reason: the operator replaces the volumes without losing data. */
-    public static final String REPLACING = "ReplacingVolumes";
 
     private final RedisCluster cluster;
     private final ClusterObservation observed;
@@ -115,8 +107,8 @@ public final class VolumeReplacement {
         }
         // An empty primary may have lost the very data that this node still has.
         return observed.plan().problems().isEmpty()
-                && !observed.groups().isEmpty()
-                && observed.ownership().stream().allMatch(slots -> slots.served() == Slots.COUNT)
+                && !observed.topology().groups().isEmpty()
+                && observed.topology().ownership().stream().allMatch(slots -> slots.served() == Slots.COUNT)
                 && observed.nodes().stream()
                         .filter(other -> observed.primaries().contains(other.pod()))
                         .allMatch(primary -> primary.data().keys() > 0);
@@ -125,7 +117,7 @@ public final class VolumeReplacement {
     /** A Redis Cluster keeps the replicas that a scale-in removes until the volumes are replaced. */
     private boolean hasReplicas() {
         return cluster.getSpec().getReplicas() > 0
-                || observed.groups().stream()
+                || observed.topology().groups().stream()
                         .anyMatch(group -> !group.replicas().isEmpty());
     }
 
@@ -150,7 +142,7 @@ public final class VolumeReplacement {
         if (Following.hasCopy(cluster) && Following.isPromoting(cluster)) {
             return Optional.empty();
         }
-        boolean complete = observed.whole() && pods.allServe();
+        boolean complete = observed.health().whole() && pods.allServe();
         Optional<Step> restart = affected.stream()
                 .filter(one -> one.hasPod() && isCopied(one.node()))
                 .filter(one -> complete || isTheOnlyBrokenPod(one.node()))
@@ -164,7 +156,7 @@ public final class VolumeReplacement {
     }
 
     private Optional<Step> switchover() {
-        return observed.groups().stream()
+        return observed.topology().groups().stream()
                 .filter(group -> !group.replicas().isEmpty())
                 .filter(group ->
                         affected.stream().anyMatch(one -> one.node().pod().equals(group.primary())))
@@ -190,17 +182,17 @@ public final class VolumeReplacement {
                     + " describe pvc " + affected.get(0).claim().name() + " -n "
                     + cluster.getMetadata().getNamespace());
         }
-        return new Problem(REPLACING, String.join(". ", sentences));
+        return new Problem(VolumesDurable.REPLACING_VOLUMES, String.join(". ", sentences));
     }
 
     private Problem lastCopies(List<Affected> last) {
         String volumes = last.stream().map(one -> one.claim().volume()).collect(Collectors.joining(" "));
         return new Problem(
-                LAST_COPY,
+                VolumesDurable.CLAIM_DELETED,
                 beingDeleted(last) + ", and the data has no other copy. It is lost when the pod is deleted or"
                         + " evicted. To keep the volume: kubectl patch pv " + volumes
                         + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'. Then bind it again as"
-                        + " docs/troubleshooting.md describes for " + LAST_COPY + ". "
+                        + " docs/troubleshooting.md describes for ClaimDeleted. "
                         + (ClusterSpec.isSharded(cluster) && cluster.getSpec().getReplicas() == 0
                                 ? "Or set replicas: 1, and the operator moves the data to new volumes"
                                 : "Or save the data with a RedisBackup"),

@@ -1,16 +1,18 @@
 package io.redtier.operator.rediscluster.placement;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.PodsSpread;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.PodRef;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,11 +28,8 @@ import java.util.stream.Stream;
  * Condition PodsSpread: whether any one Kubernetes node can fail without a loss of data or of automatic failover. Its
  * messages never advise deleting a pod, because that pod may hold the last copy when the message is read. Pure.
  */
-public final class NodeSpread {
-
-    public static final String TYPE = "PodsSpread";
-    public static final String ONE_NODE = "OneNode";
-    public static final String MAJORITY = "MajorityOnOneNode";
+@Singleton
+public final class NodeSpread implements ConditionSource {
 
     private static final String SENTINELS = "all sentinels";
 
@@ -66,7 +65,10 @@ public final class NodeSpread {
         }
     }
 
-    private NodeSpread() {}
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+        return condition(cluster, Observed.of(context).pods());
+    }
 
     /**
      * Returns the condition. It is absent without a second pod or a primary. While a pod is missing or not ready, the
@@ -80,16 +82,11 @@ public final class NodeSpread {
         Voters voters = voters(cluster, pods);
         List<Group> together = groups.stream().filter(Group::isOnOneNode).toList();
         if (!together.isEmpty()) {
-            return Optional.of(isFalse(
-                    TYPE,
-                    ONE_NODE,
-                    where(together) + ": if that Kubernetes node fails, all of them are lost. "
-                            + advice(cluster, voters)));
+            return Optional.of(PodsSpread.ONE_NODE.with(where(together)
+                    + ": if that Kubernetes node fails, all of them are lost. " + advice(cluster, voters)));
         }
         if (!voters.risks().isEmpty()) {
-            return Optional.of(isFalse(
-                    TYPE,
-                    MAJORITY,
+            return Optional.of(PodsSpread.MAJORITY_ON_ONE_NODE.with(
                     String.join("; ", voters.risks()) + ": if that Kubernetes node fails, automatic failover does not"
                             + " work, because it needs a " + (ClusterSpec.isSharded(cluster) ? "majority" : "quorum")
                             + " of " + voters.needed() + " " + voters.name() + ". " + advice(cluster, voters)));
@@ -98,9 +95,7 @@ public final class NodeSpread {
                 && Stream.concat(pods.data().stream(), pods.sentinels().stream())
                         .allMatch(pod -> !pod.terminating() && pods.ready().contains(pod.name()));
         return complete
-                ? Optional.of(isTrue(
-                        TYPE,
-                        "SeveralNodes",
+                ? Optional.of(PodsSpread.SEVERAL_NODES.with(
                         "any one Kubernetes node can fail: a copy of all data and a majority for the failover remain"))
                 : Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.placement;
 
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.NodeSpread.Group;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +25,8 @@ record PodMoves(List<PodRef> peers, Map<String, String> zones, BiPredicate<PodRe
 
     /** Returns a pod that shares its Kubernetes node, or else its zone, with more of its group than necessary. */
     Optional<PodRef> separating(Group group) {
-        return separating(group, PodRef::machine, node -> node).or(() -> separating(group, PodRef::zone, zones::get));
+        return separating(group, PodRef::machine, node -> node)
+                .or(() -> separating(group, pod -> pod.placement().zone(), zones::get));
     }
 
     private Optional<PodRef> separating(Group group, Function<PodRef, String> ofPod, Function<String, String> ofNode) {
@@ -62,7 +64,7 @@ record PodMoves(List<PodRef> peers, Map<String, String> zones, BiPredicate<PodRe
 
     private static List<Group> moved(List<Group> shards, PodRef pod, String node) {
         PodRef there = new PodRef(
-                pod.name(), pod.ordinal(), "", "", true, false, false, pod.roleLabel(), pod.shardLabel(), node, "");
+                pod.name(), "", "", true, false, false, pod.roleLabel(), new PodPlacement(node, "", pod.shardLabel()));
         return shards.stream()
                 .map(shard -> new Group(
                         shard.name(),

@@ -151,7 +151,8 @@ public final class SpreadStep {
     }
 
     private static boolean isTogether(Group group) {
-        return Stream.<Function<PodRef, String>>of(PodRef::machine, PodRef::zone)
+        return Stream.<Function<PodRef, String>>of(
+                        PodRef::machine, pod -> pod.placement().zone())
                 .anyMatch(place -> group.pods().stream().map(place).distinct().count()
                         < group.pods().size());
     }
@@ -165,7 +166,7 @@ public final class SpreadStep {
                 && subject.ownership().stream()
                         .flatMap(ownership -> ownership.shards().stream())
                         .flatMap(shard -> shard.replicas().stream())
-                        .allMatch(replica -> replica.uptimeMillis() >= STEADY.toMillis());
+                        .allMatch(replica -> replica.vitals().uptimeMillis() >= STEADY.toMillis());
     }
 
     /** Returns whether one Kubernetes node runs half of the primaries, and every shard has a replica. */
@@ -180,7 +181,8 @@ public final class SpreadStep {
                                         .count()
                                 == 1)
                 && shards.stream()
-                        .collect(Collectors.groupingBy(shard -> shard.primary().machine(), Collectors.counting()))
+                        .collect(Collectors.groupingBy(
+                                shard -> shard.primary().placement().machine(), Collectors.counting()))
                         .values()
                         .stream()
                         .anyMatch(count -> count > limit);

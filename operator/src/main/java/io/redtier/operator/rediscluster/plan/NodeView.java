@@ -7,7 +7,6 @@ import java.util.Optional;
  * A data pod and its Redis, as last observed. Immutable.
  *
  * @param pod name of the pod
- * @param ordinal its index in the StatefulSet, from 0
  * @param uid UID of the pod, the identity that its Redis proved to have when {@code state} is UP or LOADING
  * @param ip address of the pod, empty while it has none
  * @param state whether its Redis can be asked
@@ -18,7 +17,6 @@ import java.util.Optional;
  */
 public record NodeView(
         String pod,
-        int ordinal,
         String uid,
         String ip,
         State state,
@@ -57,62 +55,59 @@ public record NodeView(
     }
 
     /**
-     * What a node says of its data.
+     * The position of a Redis node in the replication stream.
      *
      * @param replicationId the history its data belongs to
      * @param previousReplicationId the history that this one continues since its promotion, empty when there is none
      * @param offset position in that history in bytes
-     * @param keys number of keys over all databases
-     * @param primaryHost address it follows, empty unless {@code role} is REPLICA
-     * @param linkUp whether it is connected to what it follows and in sync
-     * @param version of the server
+     */
+    public record Position(String replicationId, String previousReplicationId, long offset) {}
+
+    /**
+     * The replication link from a Redis node to its primary.
+     *
+     * @param primaryHost address it follows, empty unless its role is REPLICA
+     * @param up whether it is connected to what it follows and in sync
      * @param copying whether it is receiving all data of what it follows
+     * @param downMillis how long a replica has been disconnected; {@link Long#MAX_VALUE} if it never was connected
+     */
+    public record Link(String primaryHost, boolean up, boolean copying, long downMillis) {}
+
+    /**
+     * What a node says of its data.
+     *
+     * @param keys number of keys over all databases
+     * @param version of the server
      * @param unsaved whether it could not write its data to its disk when it last tried
-     * @param linkDownMillis how long a replica has been disconnected; {@link Long#MAX_VALUE} if it never was connected
      */
     public record Data(
             Role role,
-            String replicationId,
-            String previousReplicationId,
-            long offset,
+            Position position,
             long keys,
-            String primaryHost,
-            boolean linkUp,
+            Link link,
             String version,
-            boolean copying,
             boolean unsaved,
             boolean valkey,
-            long linkDownMillis,
             WriteProgress progress) {
 
-        /** Creates the data of a node whose write progress is unknown. */
-        public Data(
-                Role role,
-                String replicationId,
-                String previousReplicationId,
-                long offset,
-                long keys,
-                String primaryHost,
-                boolean linkUp,
-                String version,
-                boolean copying,
-                boolean unsaved,
-                boolean valkey,
-                long linkDownMillis) {
-            this(
-                    role,
-                    replicationId,
-                    previousReplicationId,
-                    offset,
-                    keys,
-                    primaryHost,
-                    linkUp,
-                    version,
-                    copying,
-                    unsaved,
-                    valkey,
-                    linkDownMillis,
-                    WriteProgress.UNKNOWN);
+        public String replicationId() {
+            return position.replicationId();
+        }
+
+        public String previousReplicationId() {
+            return position.previousReplicationId();
+        }
+
+        public long offset() {
+            return position.offset();
+        }
+
+        public String primaryHost() {
+            return link.primaryHost();
+        }
+
+        public boolean linkUp() {
+            return link.up();
         }
 
         /** Returns the product and its version, such as {@code Redis 8.2.1}. */
@@ -132,17 +127,13 @@ public record NodeView(
                 String version) {
             this(
                     role,
-                    replicationId,
-                    previousReplicationId,
-                    offset,
+                    new Position(replicationId, previousReplicationId, offset),
                     keys,
-                    primaryHost,
-                    linkUp,
+                    new Link(primaryHost, linkUp, false, linkUp || role == Role.PRIMARY ? 0 : Long.MAX_VALUE),
                     version,
                     false,
                     false,
-                    false,
-                    linkUp || role == Role.PRIMARY ? 0 : Long.MAX_VALUE);
+                    WriteProgress.UNKNOWN);
         }
 
         /** Nothing is known. */
@@ -150,22 +141,23 @@ public record NodeView(
     }
 
     /** Of one with which nothing is the matter. */
-    public NodeView(
-            String pod,
-            int ordinal,
-            String uid,
-            String ip,
-            State state,
-            boolean terminating,
-            String roleLabel,
-            Data data) {
-        this(pod, ordinal, uid, ip, state, terminating, roleLabel, data, Optional.empty());
+    public NodeView(String pod, String uid, String ip, State state, boolean terminating, String roleLabel, Data data) {
+        this(pod, uid, ip, state, terminating, roleLabel, data, Optional.empty());
     }
 
     public NodeView {
         Objects.requireNonNull(pod, "pod");
         Objects.requireNonNull(state, "state");
         Objects.requireNonNull(data, "data");
+    }
+
+    /** Returns the index of a pod in its StatefulSet, with which the pod's name ends. */
+    public static int ordinalOf(String pod) {
+        return Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
+    }
+
+    public int ordinal() {
+        return ordinalOf(pod);
     }
 
     /** Whether it answers. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.plan;
 
+import io.redtier.crds.conditions.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,18 +22,17 @@ public record Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> p
     /**
      * Something that a person may want to know of.
      *
-     * @param reason CamelCase, for programs
      * @param message for people
      * @param approvals what a person may allow
      */
-    public record Problem(String reason, String message, List<ApprovalRequest> approvals) {
+    public record Problem(Reason reason, String message, List<ApprovalRequest> approvals) {
 
         public Problem {
             approvals = List.copyOf(approvals);
         }
 
         /** One that nobody can do anything about, or only by hand. */
-        public Problem(String reason, String message) {
+        public Problem(Reason reason, String message) {
             this(reason, message, List.of());
         }
     }

@@ -28,9 +28,7 @@ public record SentinelView(
      * @param ip address of that primary; of the replica in its place as soon as that is promoted
      * @param configEpoch the epoch of the failover that chose it; the higher one is the later one
      * @param settings the figures it works with
-     * @param suspected whether it thinks the primary down, or too many others do
      * @param failingOver whether it is carrying out a failover
-     * @param downMillis for how long it has thought the primary down, in milliseconds; 0 when it does not
      * @param sentinels addresses of the other sentinels it knows
      * @param replicas addresses of the replicas it knows
      * @param candidates addresses of those replicas that it would promote; none while it is in TILT and does not act
@@ -39,17 +37,27 @@ public record SentinelView(
             String ip,
             long configEpoch,
             SentinelSettings settings,
-            boolean suspected,
+            Suspicion suspicion,
             boolean failingOver,
-            long downMillis,
             Set<String> sentinels,
             Set<String> replicas,
             Set<String> candidates) {
 
         /** Whether it neither doubts the primary nor replaces it. */
         public boolean isCalm() {
-            return !suspected && !failingOver;
+            return !suspicion.suspected() && !failingOver;
         }
+    }
+
+    /**
+     * A sentinel's suspicion that its primary is down.
+     *
+     * @param suspected whether it thinks the primary down, or too many others do
+     * @param downMillis for how long it has thought the primary down, in milliseconds; 0 when it does not
+     */
+    public record Suspicion(boolean suspected, long downMillis) {
+
+        public static final Suspicion NONE = new Suspicion(false, 0);
     }
 
     /** Whether it answers and watches a primary at {@code address}. */

@@ -1,14 +1,14 @@
 package io.redtier.operator.rediscluster.plan;
 
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import java.util.Set;
 
 /** Decides which issues of a Redis node make writes fail although the node answers. Pure. */
 public final class WriteRejection {
 
-    /** Reason of the issue of a primary that has fewer replicas than {@code min-replicas-to-write}. */
-    public static final String TOO_FEW_REPLICAS = "TooFewReplicas";
-
-    private static final Set<String> REASONS = Set.of("DiskWritesFailing", "MemoryFull", TOO_FEW_REPLICAS);
+    private static final Set<Reason> REASONS =
+            Set.of(Degraded.DISK_WRITES_FAILING, Degraded.MEMORY_FULL, Degraded.TOO_FEW_REPLICAS);
 
     private WriteRejection() {}
 
@@ -18,7 +18,7 @@ public final class WriteRejection {
 
     public static boolean lacksReplicas(NodeView node) {
         return node.issue()
-                .filter(issue -> issue.reason().equals(TOO_FEW_REPLICAS))
+                .filter(issue -> issue.reason() == Degraded.TOO_FEW_REPLICAS)
                 .isPresent();
     }
 }

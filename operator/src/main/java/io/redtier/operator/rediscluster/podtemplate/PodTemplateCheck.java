@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.podtemplate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.PodTemplate;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -59,7 +60,7 @@ public final class PodTemplateCheck {
             return Optional.empty();
         }
         return Optional.of(new BlockingError(
-                "Refused",
+                ConfigurationApplied.REFUSED,
                 String.join("; ", objections)
                         + ". Until this is fixed, only the users of this generation are applied"));
     }

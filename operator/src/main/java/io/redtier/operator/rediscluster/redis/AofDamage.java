@@ -25,14 +25,14 @@ record AofDamage(String process, Stage stage, long rejections, long rewrites) {
     /** Returns the state after Redis has reported {@code info}. */
     AofDamage after(Info info) {
         String run = info.text("run_id");
+        long rejected = info.reply().number("errorstat_MISCONF", "count");
         if (!run.equals(process)) {
             return new AofDamage(run, Stage.INTACT, 0, 0).after(info);
         }
         if (!info.text("aof_enabled").equals("1")) {
             // A replica turns the file off during a full sync, and writes a new one afterwards.
-            return new AofDamage(run, Stage.INTACT, rejections(info), 0);
+            return new AofDamage(run, Stage.INTACT, rejected, 0);
         }
-        long rejected = rejections(info);
         long started = info.number("aof_rewrites");
         if (info.text("aof_last_write_status").equals("err")) {
             return new AofDamage(run, Stage.WRITES_FAILING, rejected, started);
@@ -50,10 +50,5 @@ record AofDamage(String process, Stage stage, long rejections, long rewrites) {
         boolean rewritten =
                 started > before && info.text("aof_last_bgrewrite_status").equals("ok");
         return new AofDamage(run, rewritten ? Stage.INTACT : Stage.REWRITE_DUE, rejected, before);
-    }
-
-    private static long rejections(Info info) {
-        String count = info.text("errorstat_MISCONF").replaceFirst("^count=(\\d+).*", "$1");
-        return count.isEmpty() ? 0 : Long.parseLong(count);
     }
 }

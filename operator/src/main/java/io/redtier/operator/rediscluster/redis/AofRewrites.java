@@ -1,10 +1,12 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
 import io.redtier.operator.rediscluster.redis.AofDamage.Stage;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,7 +34,7 @@ public final class AofRewrites {
     private static final int MOST_RETRY_STEPS = 6;
 
     private static final NodeIssue ISSUE = new NodeIssue(
-            "AofRewritePending",
+            Degraded.AOF_REWRITE_PENDING,
             "may not be able to restart from its volume until its append-only file is rewritten after a write error."
                     + " Do not delete the pod. If this persists, free space on its volume or raise"
                     + " spec.persistence.size");
@@ -107,7 +109,7 @@ public final class AofRewrites {
                             node.uid(),
                             credentials,
                             () -> connections.redis(node.ip(), credentials),
-                            jedis -> rewrite(jedis, node, credentials));
+                            jedis -> rewrite(jedis, node));
             LOG.infof("Rewriting the append-only file of %s after a write error", node.pod());
         } catch (JedisException e) {
             LOG.warnf(
@@ -115,8 +117,8 @@ public final class AofRewrites {
         }
     }
 
-    private static String rewrite(Jedis jedis, NodeView node, ClusterCredentials credentials) {
-        NodeIdentity.require(jedis, credentials, node.pod(), node.uid());
+    private static String rewrite(Jedis jedis, NodeView node) {
+        NodeIdentity.require(jedis, node.pod(), node.uid());
         return jedis.bgrewriteaof();
     }
 
@@ -125,31 +127,17 @@ public final class AofRewrites {
     }
 
     private static NodeView unsaved(NodeView node, Optional<NodeIssue> issue) {
-        return new NodeView(
-                node.pod(),
-                node.ordinal(),
-                node.uid(),
-                node.ip(),
-                node.state(),
-                node.terminating(),
-                node.roleLabel(),
-                unsaved(node.data()),
-                issue);
-    }
-
-    private static Data unsaved(Data data) {
-        return new Data(
-                data.role(),
-                data.replicationId(),
-                data.previousReplicationId(),
-                data.offset(),
-                data.keys(),
-                data.primaryHost(),
-                data.linkUp(),
-                data.version(),
-                data.copying(),
+        Data was = node.data();
+        Data data = new Data(
+                was.role(),
+                was.position(),
+                was.keys(),
+                was.link(),
+                was.version(),
                 true,
-                data.valkey(),
-                data.linkDownMillis());
+                was.valkey(),
+                WriteProgress.UNKNOWN);
+        return new NodeView(
+                node.pod(), node.uid(), node.ip(), node.state(), node.terminating(), node.roleLabel(), data, issue);
     }
 }

@@ -3,6 +3,12 @@ package io.redtier.operator.rediscluster.redis;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.SlotClaim;
+import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.runtime.protocol.ClusterNode;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
@@ -42,7 +48,7 @@ record ClusterNodeQuery(
             pipeline.sync();
 
             Info said = Info.parse(text(info.get()));
-            if (said.belongsTo(credentials.clusterUid(), pod.uid())) {
+            if (said.belongsTo(pod.uid())) {
                 more.run();
             }
             if (said.isLoading()) {
@@ -50,7 +56,7 @@ record ClusterNodeQuery(
             }
             List<?> now = (List<?>) time.get();
             long millis = 1000 * Long.parseLong(text(now.get(0))) + Long.parseLong(text(now.get(1))) / MICROS_PER_MILLI;
-            List<ClusterNodesEntry> entries = NodesReply.parse(text(nodes.get()), millis, said.uptimeMillis());
+            List<ClusterNodesEntry> entries = parseNodes(text(nodes.get()), millis, said.uptimeMillis());
             String id = entries.stream()
                     .filter(ClusterNodesEntry::self)
                     .map(ClusterNodesEntry::id)
@@ -65,9 +71,41 @@ record ClusterNodeQuery(
                             .or(() -> ReplicaRequirement.check(said, pipeline)),
                     id,
                     ReplicationKey.fingerprint(ObservedNodeConfig.directives(key.get()), credentials.keyGeneration()),
-                    text(state.get()).contains("cluster_state:ok"),
+                    InfoReply.parse(text(state.get())).isClusterOk(),
                     entries);
         }
+    }
+
+    /**
+     * Returns all Redis nodes that the sender knows, except those in a handshake, whose IDs are not known yet.
+     *
+     * @param nowMillis the time on the sender's clock
+     * @param uptimeMillis the sender's uptime, which is how long a node that has never answered counts as silent
+     */
+    static List<ClusterNodesEntry> parseNodes(String reply, long nowMillis, long uptimeMillis) {
+        return ClusterNode.parseAll(reply).stream()
+                .filter(node -> !node.has("handshake"))
+                .map(node -> entry(node, nowMillis, uptimeMillis))
+                .toList();
+    }
+
+    private static ClusterNodesEntry entry(ClusterNode node, long nowMillis, long uptimeMillis) {
+        boolean self = node.has("myself");
+        boolean noAddress = node.has("noaddr");
+        return new ClusterNodesEntry(
+                node.id(),
+                noAddress ? "" : node.ip(),
+                self,
+                node.isPrimary(),
+                node.primaryId(),
+                new Liveness(
+                        node.has("fail") || noAddress,
+                        self || node.connected() && !noAddress,
+                        self ? 0 : node.pongMillis() == 0 ? uptimeMillis : Math.max(0, nowMillis - node.pongMillis())),
+                new SlotClaim(
+                        node.epoch(),
+                        Slots.parseAll(node.slots()),
+                        new MigratingSlots(node.migrating(), node.importing())));
     }
 
     private static String text(Object reply) {

@@ -50,7 +50,7 @@ public class ConfigWriter {
         return connections
                 .standing()
                 .ask(node.uid(), credentials, () -> connections.redis(node.ip(), credentials), jedis -> {
-                    NodeIdentity.require(jedis, credentials, node.pod(), node.uid());
+                    NodeIdentity.require(jedis, node.pod(), node.uid());
                     List<String> set = new ArrayList<>(List.of("SET"));
                     directives.forEach((name, value) -> set.addAll(List.of(name, value)));
                     String[] get = Stream.concat(Stream.of("GET"), directives.keySet().stream())

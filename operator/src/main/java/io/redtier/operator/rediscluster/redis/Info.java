@@ -2,17 +2,16 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.Link;
+import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.redtier.runtime.protocol.InfoReply;
+import io.redtier.runtime.protocol.Resp;
 
-/** The answer to INFO, parsed. Immutable. */
-public final class Info {
+/** Derives the values that the planners use from the INFO reply of a pod. Immutable. */
+public record Info(InfoReply reply) {
 
     /** The sections that are read here. */
     static final String[] SECTIONS = {
@@ -29,40 +28,14 @@ public final class Info {
     private static final String PARKING_HOST = "127.0.0.1";
 
     private static final String PARKING_PORT = "1";
-    private static final Pattern DATABASE = Pattern.compile("db\\d+");
-    private static final Pattern KEYS = Pattern.compile("keys=(\\d+)");
 
-    private final Map<String, String> fields;
-
-    private Info(Map<String, String> fields) {
-        this.fields = fields;
+    /** @param reply a string, or its bytes */
+    public static Info parse(Object reply) {
+        return new Info(InfoReply.parse(Resp.of(reply).text()));
     }
 
-    public static Info parse(String reply) {
-        Map<String, String> fields = new HashMap<>(256);
-        for (int start = 0; start < reply.length(); ) {
-            int lineBreak = reply.indexOf('\n', start);
-            int end = lineBreak < 0 ? reply.length() : lineBreak;
-            int colon = start;
-            while (colon < end && reply.charAt(colon) != ':') {
-                colon++;
-            }
-            if (colon < end && reply.charAt(start) != '#') {
-                fields.put(
-                        reply.substring(start, colon),
-                        reply.substring(colon + 1, end).strip());
-            }
-            start = end + 1;
-        }
-        return new Info(fields);
-    }
-
-    /**
-     * Whether it is the answer of the given pod: pods start their Redis from a file that carries the UIDs of the
-     * RedisCluster and of the pod in its name. The pod's UID alone decides, because an adopted pod has the UID of an
-     * earlier RedisCluster.
-     */
-    boolean belongsTo(String clusterUid, String podUid) {
+    /** Returns whether the reply is from the given pod, whose UID is part of the name of its configuration file. */
+    boolean belongsTo(String podUid) {
         return text("config_file").endsWith("." + podUid + ".conf");
     }
 
@@ -72,7 +45,7 @@ public final class Info {
     }
 
     boolean isLoading() {
-        return text("loading").equals("1");
+        return reply.isSet("loading");
     }
 
     /**
@@ -94,9 +67,7 @@ public final class Info {
      */
     boolean isFull(boolean before) {
         NodeMemory memory = memory();
-        return text("role").equals("master")
-                && text("maxmemory_policy").equals("noeviction")
-                && memory.isUsedUp(before);
+        return reply.isPrimary() && text("maxmemory_policy").equals("noeviction") && memory.isUsedUp(before);
     }
 
     long maxClients() {
@@ -105,7 +76,7 @@ public final class Info {
 
     /** Whether a sentinel has lost its sense of time and does not act. */
     public boolean isTilted() {
-        return text("sentinel_tilt").equals("1");
+        return reply.isSet("sentinel_tilt");
     }
 
     long uptimeMillis() {
@@ -114,7 +85,7 @@ public final class Info {
 
     /** How long a replica has not been connected to its primary; {@link Long#MAX_VALUE} when it never was. */
     long linkDownMillis() {
-        if (!text("role").equals("slave") || text("master_link_status").equals("up")) {
+        if (!reply.isReplica() || reply.isLinkUp()) {
             return 0;
         }
         long seconds = text("master_link_down_since_seconds").isEmpty() ? -1 : number("master_link_down_since_seconds");
@@ -122,25 +93,23 @@ public final class Info {
     }
 
     public Data data() {
-        boolean primary = text("role").equals("master");
         boolean parked =
                 text("master_host").equals(PARKING_HOST) && text("master_port").equals(PARKING_PORT);
-        Role role = primary ? Role.PRIMARY : parked ? Role.PARKED : Role.REPLICA;
-        boolean copying = text("master_sync_in_progress").equals("1");
+        Role role = reply.isPrimary() ? Role.PRIMARY : parked ? Role.PARKED : Role.REPLICA;
+        boolean copying = reply.isSet("master_sync_in_progress");
         return new Data(
                 role,
-                text("master_replid"),
-                withoutZeros(text("master_replid2")),
-                number("master_repl_offset"),
-                keys(),
-                role == Role.REPLICA ? text("master_host") : "",
-                text("master_link_status").equals("up") && !copying,
-                version(),
-                copying,
-                text(text("aof_enabled").equals("1") ? "aof_last_write_status" : "rdb_last_bgsave_status")
+                new Position(text("master_replid"), withoutZeros(text("master_replid2")), number("master_repl_offset")),
+                reply.keys(),
+                new Link(
+                        role == Role.REPLICA ? text("master_host") : "",
+                        reply.isLinkUp() && !copying,
+                        copying,
+                        linkDownMillis()),
+                reply.version(),
+                text(reply.isSet("aof_enabled") ? "aof_last_write_status" : "rdb_last_bgsave_status")
                         .equals("err"),
-                !text("valkey_version").isEmpty(),
-                linkDownMillis(),
+                reply.isValkey(),
                 new WriteProgress(
                         number("second_repl_offset") - 1,
                         number("rdb_changes_since_last_save"),
@@ -149,17 +118,8 @@ public final class Info {
                         number("repl_backlog_first_byte_offset")));
     }
 
-    /** Valkey reports a version of Redis, too, the one that its clients are to take it for. */
-    private String version() {
-        String valkey = text("valkey_version");
-        return valkey.isEmpty() ? text("redis_version") : valkey;
-    }
-
     NodeMemory memory() {
-        return new NodeMemory(
-                Math.max(0, number("used_memory") - number("mem_not_counted_for_evict")),
-                number("used_memory_startup"),
-                number("maxmemory"));
+        return new NodeMemory(reply.usedBytes(), number("used_memory_startup"), number("maxmemory"));
     }
 
     /** Of {@link #LOAD_SECTIONS}. */
@@ -177,29 +137,16 @@ public final class Info {
         return text.isEmpty() ? 0 : Double.parseDouble(text);
     }
 
-    private long keys() {
-        Predicate<Map.Entry<String, String>> isDatabase =
-                entry -> entry.getKey().startsWith("db")
-                        && DATABASE.matcher(entry.getKey()).matches();
-        return fields.entrySet().stream()
-                .filter(isDatabase)
-                .map(entry -> KEYS.matcher(entry.getValue()))
-                .filter(Matcher::find)
-                .mapToLong(match -> Long.parseLong(match.group(1)))
-                .sum();
-    }
-
     /** Redis writes zeros where there is no earlier history. */
     private static String withoutZeros(String id) {
         return id.chars().allMatch(c -> c == '0') ? "" : id;
     }
 
     String text(String field) {
-        return fields.getOrDefault(field, "");
+        return reply.text(field);
     }
 
     long number(String field) {
-        String text = text(field);
-        return text.isEmpty() ? 0 : Long.parseLong(text);
+        return reply.number(field);
     }
 }

@@ -52,7 +52,7 @@ public class LoadedTrust {
 
     private boolean load(String trustId, PodRef pod, ClusterCredentials credentials) {
         try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
-            if (!NodeIdentity.info(jedis).belongsTo(credentials.clusterUid(), pod.uid())) {
+            if (!NodeIdentity.info(jedis).belongsTo(pod.uid())) {
                 return false;
             }
             jedis.configSet(DIRECTIVE, TlsDirectives.DIRECTORY + "/" + TlsFiles.bundleFile(trustId));

@@ -20,8 +20,7 @@ public final class NodeIdentity {
     private NodeIdentity() {}
 
     public static Info info(Jedis jedis) {
-        Object reply = jedis.sendCommand(Protocol.Command.INFO, Info.SECTIONS);
-        return Info.parse(SafeEncoder.encode((byte[]) reply));
+        return Info.parse(jedis.sendCommand(Protocol.Command.INFO, Info.SECTIONS));
     }
 
     /** The same in one round trip with what else is to be read, which is kept if it is the pod. */
@@ -33,8 +32,8 @@ public final class NodeIdentity {
             pipeline.sendCommand(Protocol.Command.CLIENT, "SETNAME", IsolationFencing.OPERATOR_CLIENT);
             Runnable more = readings.ask(pod.name(), pipeline);
             pipeline.sync();
-            Info said = Info.parse(SafeEncoder.encode((byte[]) info.get()));
-            if (said.belongsTo(credentials.clusterUid(), pod.uid())) {
+            Info said = Info.parse(info.get());
+            if (said.belongsTo(pod.uid())) {
                 more.run();
             }
             return new Answer(
@@ -57,8 +56,8 @@ public final class NodeIdentity {
     }
 
     /** Throws unless {@code jedis} is connected to the given pod. */
-    public static void require(Jedis jedis, ClusterCredentials credentials, String pod, String podUid) {
-        if (!info(jedis).belongsTo(credentials.clusterUid(), podUid)) {
+    public static void require(Jedis jedis, String pod, String podUid) {
+        if (!info(jedis).belongsTo(podUid)) {
             throw new JedisDataException("the address of " + pod + " now belongs to a different server");
         }
     }

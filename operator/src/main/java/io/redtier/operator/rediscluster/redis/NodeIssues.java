@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.redis.FullNodes.Full;
 import java.util.List;
@@ -27,7 +28,7 @@ final class NodeIssues {
             int error = ping.indexOf(AOF_ERROR);
             String what = error < 0 ? "its last snapshot failed" : ping.substring(error + AOF_ERROR.length());
             return Optional.of(new NodeIssue(
-                    "DiskWritesFailing",
+                    Degraded.DISK_WRITES_FAILING,
                     "rejects writes because it cannot persist them (" + what
                             + "). Check its log, and free space on its volume or raise spec.persistence.size"));
         }
@@ -37,7 +38,7 @@ final class NodeIssues {
         }
         return full.memory()
                 ? Optional.of(new NodeIssue(
-                        "MemoryFull",
+                        Degraded.MEMORY_FULL,
                         "rejects writes that need memory: it is or was recently at maxmemory, and no keys"
                                 + " can be evicted. Delete keys, or change spec.memory (maxMemory or policy)"))
                 : Optional.empty();
@@ -54,7 +55,7 @@ final class NodeIssues {
                 .toList();
         if (said.stream().anyMatch(message -> message.startsWith("BUSY"))) {
             return Optional.of(new NodeIssue(
-                    "ScriptRunning",
+                    Degraded.SCRIPT_RUNNING,
                     "is blocked by a script or function, which the operator will kill if it keeps"
                             + " running. To kill it immediately, run SCRIPT KILL or FUNCTION KILL"));
         }
@@ -65,7 +66,7 @@ final class NodeIssues {
 
     private static NodeIssue tooManyClients(String how) {
         return new NodeIssue(
-                "MaxClientsReached",
+                Degraded.MAX_CLIENTS_REACHED,
                 "refuses new connections: " + how
                         + ". Close some (CLIENT LIST shows their owners), or raise spec.config.maxclients");
     }

@@ -41,8 +41,9 @@ final class NodeLiveness {
         Map<String, Long> latest = new HashMap<>();
         nodes.stream()
                 .flatMap(node -> node.entries().stream())
-                .filter(entry -> entry.connected() && !pods.contains(entry.ip()))
-                .forEach(entry -> latest.merge(entry.id(), now - entry.silentMillis(), Math::max));
+                .filter(entry -> entry.liveness().connected() && !pods.contains(entry.ip()))
+                .forEach(
+                        entry -> latest.merge(entry.id(), now - entry.liveness().silentMillis(), Math::max));
         if (latest.isEmpty()) {
             first.remove(clusterUid);
             return nodes;

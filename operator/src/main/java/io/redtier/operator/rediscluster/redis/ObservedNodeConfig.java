@@ -97,11 +97,7 @@ public final class ObservedNodeConfig {
             return () -> {};
         }
         Response<Object> reply = pipeline.sendCommand(Command.INFO, Info.LOAD_SECTIONS);
-        return () -> keep(
-                pod,
-                reply,
-                text -> Info.parse(SafeEncoder.encode((byte[]) text)).load(),
-                loadByPod);
+        return () -> keep(pod, reply, text -> Info.parse(text).load(), loadByPod);
     }
 
     /** The same of a sentinel, which has users alone. */

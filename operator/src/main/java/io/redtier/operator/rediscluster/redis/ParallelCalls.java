@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.rediscluster.model.PodRef;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,11 +16,7 @@ public final class ParallelCalls implements AutoCloseable {
     private final ExecutorService threads;
 
     public ParallelCalls(String threadName) {
-        threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, threadName);
-            thread.setDaemon(true);
-            return thread;
-        });
+        threads = Executors.newCachedThreadPool(new DaemonThreads(threadName));
     }
 
     /** What each of {@code pods} says, in their order. */

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
-import io.redtier.operator.rediscluster.plan.WriteRejection;
 import java.util.Optional;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
@@ -33,7 +33,7 @@ final class ReplicaRequirement {
         return good >= required
                 ? Optional.empty()
                 : Optional.of(new NodeIssue(
-                        WriteRejection.TOO_FEW_REPLICAS,
+                        Degraded.TOO_FEW_REPLICAS,
                         "rejects writes (NOREPLICAS): " + DIRECTIVE + " is " + required + ", and " + good
                                 + " replicas are connected. Restore the replicas, or lower the directive if"
                                 + " spec.config sets it"));

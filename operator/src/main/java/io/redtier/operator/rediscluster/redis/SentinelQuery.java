@@ -2,10 +2,10 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
-import java.util.Arrays;
+import io.redtier.runtime.protocol.SentinelEntry;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,7 +16,6 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * Answers of one sentinel about itself and the primary that it watches, in one round trip. Immutable.
@@ -25,12 +24,6 @@ import redis.clients.jedis.util.SafeEncoder;
  * @param watch empty when it knows no primary by the cluster's name
  */
 public record SentinelQuery(Info info, Optional<Watch> watch) {
-
-    /** Sentinel passes over a replica that it has not heard from for three of its rounds of INFO. */
-    private static final long STALE_MILLIS = 30_000;
-
-    /** And over one that has not answered five of its PINGs. */
-    private static final long SILENT_MILLIS = 5_000;
 
     /** @param readings takes what it says of its users, if it is the pod */
     static SentinelQuery of(Jedis jedis, PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
@@ -44,8 +37,8 @@ public record SentinelQuery(Info info, Optional<Watch> watch) {
             Runnable users = readings.askUsers(pod.name(), pipeline);
             pipeline.sync();
 
-            Info said = Info.parse(SafeEncoder.encode((byte[]) info.get()));
-            if (said.belongsTo(credentials.clusterUid(), pod.uid())) {
+            Info said = Info.parse(info.get());
+            if (said.belongsTo(pod.uid())) {
                 users.run();
             }
             return new SentinelQuery(said, watch(said, primary, address, sentinels, replicas));
@@ -58,54 +51,43 @@ public record SentinelQuery(Info info, Optional<Watch> watch) {
             Response<Object> address,
             Response<Object> sentinels,
             Response<Object> replicas) {
-        Map<String, String> fields;
+        SentinelEntry fields;
         try {
-            fields = BuilderFactory.STRING_MAP.build(primary.get());
+            fields = entry(primary.get());
         } catch (JedisDataException e) {
             if (e.getMessage().contains("No such master")) {
                 return Optional.empty();
             }
             throw e;
         }
-        Set<String> flags = Set.copyOf(Arrays.asList(fields.get("flags").split(",")));
+        // For seconds after a promotion the fields have the epoch of the new primary and the address of the old one.
+        String ip = BuilderFactory.STRING_LIST.build(address.get()).get(0);
         return Optional.of(new Watch(
-                // For seconds after a promotion the fields have the epoch of the new primary and the address of the old
-                // one.
-                BuilderFactory.STRING_LIST.build(address.get()).get(0),
-                number(fields, "config-epoch"),
+                ip,
+                fields.number("config-epoch"),
                 new SentinelSettings(
-                        (int) number(fields, "quorum"),
-                        number(fields, "down-after-milliseconds"),
-                        number(fields, "failover-timeout"),
-                        (int) number(fields, "parallel-syncs")),
-                flags.contains("s_down") || flags.contains("o_down"),
-                flags.contains("failover_in_progress"),
-                number(fields, "s-down-time"),
+                        (int) fields.number("quorum"),
+                        fields.number("down-after-milliseconds"),
+                        fields.number("failover-timeout"),
+                        (int) fields.number("parallel-syncs")),
+                new Suspicion(fields.isDown(), fields.number("s-down-time")),
+                fields.isFailingOver(),
                 addresses(known(sentinels)),
                 addresses(known(replicas)),
-                addresses(known(replicas).filter(replica -> !info.isTilted()).filter(SentinelQuery::isCandidate))));
-    }
-
-    /** Whether a sentinel that says this of a replica would promote it. */
-    public static boolean isCandidate(Map<String, String> replica) {
-        return "slave".equals(replica.get("flags"))
-                && "ok".equals(replica.get("master-link-status"))
-                && !"0".equals(replica.get("slave-priority"))
-                && Long.parseLong(replica.getOrDefault("info-refresh", "0")) < STALE_MILLIS
-                && Long.parseLong(replica.getOrDefault("last-ok-ping-reply", "0")) < SILENT_MILLIS;
+                addresses(known(replicas).filter(replica -> !info.isTilted()).filter(SentinelEntry::isCandidate))));
     }
 
     /** Omits the links of a standby's relay, which announce port 0. A sentinel finds them again after every reset. */
-    private static Stream<Map<String, String>> known(Response<Object> reply) {
+    private static Stream<SentinelEntry> known(Response<Object> reply) {
         return ((List<?>) reply.get())
-                .stream().map(BuilderFactory.STRING_MAP::build).filter(one -> !"0".equals(one.get("port")));
+                .stream().map(SentinelQuery::entry).filter(one -> !one.address().isRelayLink());
     }
 
-    private static Set<String> addresses(Stream<Map<String, String>> known) {
-        return known.map(one -> one.get("ip")).collect(Collectors.toUnmodifiableSet());
+    private static Set<String> addresses(Stream<SentinelEntry> known) {
+        return known.map(one -> one.address().host()).collect(Collectors.toUnmodifiableSet());
     }
 
-    private static long number(Map<String, String> fields, String name) {
-        return Long.parseLong(fields.getOrDefault(name, "0"));
+    private static SentinelEntry entry(Object reply) {
+        return new SentinelEntry(BuilderFactory.STRING_MAP.build(reply));
     }
 }

@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import io.redtier.operator.rediscluster.sharding.ShardsView;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -126,28 +127,27 @@ public class TopologyObserver {
                     credentials,
                     () -> connections.redis(pod.ip(), credentials),
                     jedis -> ClusterNodeQuery.of(jedis, pod, credentials, readings, fullNodes));
-            if (!says.info().belongsTo(credentials.clusterUid(), pod.uid())) {
+            if (!says.info().belongsTo(pod.uid())) {
                 return silent(pod, State.FOREIGN);
             }
             return says.info().isLoading()
                     ? silent(pod, State.LOADING)
                     : new ShardNode(
                             up(pod, credentials, says.info(), says.issue()),
-                            pod.machine(),
-                            pod.zone(),
-                            pod.shardLabel(),
+                            pod.placement(),
                             says.id(),
                             says.key(),
-                            says.info().uptimeMillis(),
-                            says.info().linkDownMillis(),
-                            says.stateOk(),
-                            says.info().memory(),
+                            new Vitals(
+                                    says.info().uptimeMillis(),
+                                    says.info().linkDownMillis(),
+                                    says.stateOk(),
+                                    says.info().memory()),
                             says.entries());
         } catch (JedisAccessControlException e) {
             return silent(pod, State.FOREIGN);
         } catch (JedisException e) {
             LOG.debugf("%s at %s cannot be queried: %s", pod.name(), pod.ip(), e.getMessage());
-            return ShardNode.silent(unanswered(pod, credentials, e), pod.machine(), pod.zone(), pod.shardLabel());
+            return ShardNode.silent(unanswered(pod, credentials, e), pod.placement());
         }
     }
 
@@ -166,7 +166,7 @@ public class TopologyObserver {
     }
 
     private static ShardNode silent(PodRef pod, State state) {
-        return ShardNode.silent(view(pod, state, Data.NONE), pod.machine(), pod.zone(), pod.shardLabel());
+        return ShardNode.silent(view(pod, state, Data.NONE), pod.placement());
     }
 
     private NodeView node(PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
@@ -179,7 +179,7 @@ public class TopologyObserver {
                     credentials,
                     () -> connections.redis(pod.ip(), credentials),
                     jedis -> NodeIdentity.ask(jedis, pod, credentials, readings, fullNodes));
-            if (!says.info().belongsTo(credentials.clusterUid(), pod.uid())) {
+            if (!says.info().belongsTo(pod.uid())) {
                 return view(pod, State.FOREIGN, Data.NONE);
             }
             return says.info().isLoading()
@@ -207,8 +207,7 @@ public class TopologyObserver {
     }
 
     private static NodeView view(PodRef pod, State state, Data data, Optional<NodeIssue> issue) {
-        return new NodeView(
-                pod.name(), pod.ordinal(), pod.uid(), pod.ip(), state, pod.terminating(), pod.roleLabel(), data, issue);
+        return new NodeView(pod.name(), pod.uid(), pod.ip(), state, pod.terminating(), pod.roleLabel(), data, issue);
     }
 
     private SentinelView sentinel(PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
@@ -219,7 +218,7 @@ public class TopologyObserver {
                         credentials,
                         () -> connections.sentinel(pod.ip(), credentials),
                         jedis -> SentinelQuery.of(jedis, pod, credentials, readings));
-                if (says.info().belongsTo(credentials.clusterUid(), pod.uid())) {
+                if (says.info().belongsTo(pod.uid())) {
                     return new SentinelView(
                             pod.name(),
                             pod.uid(),
@@ -239,8 +238,7 @@ public class TopologyObserver {
     public boolean isPrimary(NodeView node, ClusterCredentials credentials) {
         try (Jedis jedis = connections.redis(node.ip(), credentials)) {
             Info says = NodeIdentity.info(jedis);
-            return says.belongsTo(credentials.clusterUid(), node.uid())
-                    && says.data().role() == NodeView.Role.PRIMARY;
+            return says.belongsTo(node.uid()) && says.data().role() == NodeView.Role.PRIMARY;
         } catch (JedisException e) {
             LOG.debugf("%s at %s cannot be queried: %s", node.pod(), node.ip(), e.getMessage());
             return false;

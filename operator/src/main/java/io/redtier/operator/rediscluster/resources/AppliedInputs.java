@@ -135,7 +135,7 @@ public final class AppliedInputs {
     private static List<Object> inputs(RedisCluster cluster, DesiredState desired, Context<RedisCluster> context) {
         return Arrays.asList(
                 cluster.getMetadata().getResourceVersion(),
-                // Earlier steps change the spec and the status of the reconciliation's copy.
+                // Earlier steps replace the spec and the status of the reconciliation's copy.
                 cluster.getSpec(),
                 cluster.getStatus(),
                 versions(context),

@@ -10,11 +10,10 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDep
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.RandomPassword;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.Passwords;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 
 /**
  * Secret with the password that the operator generates when the user names none. It is made once and never written
@@ -44,9 +43,7 @@ public class AuthSecret extends KubernetesDependentResource<Secret, RedisCluster
         return new SecretBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.authSecret(cluster), Labels.REDIS))
                 .withType("Opaque")
-                .addToData(
-                        ClusterNames.PASSWORD_KEY,
-                        Base64.getEncoder().encodeToString(password.getBytes(StandardCharsets.UTF_8)))
+                .addToData(ClusterNames.PASSWORD_KEY, SecretData.encode(password))
                 .build();
     }
 }

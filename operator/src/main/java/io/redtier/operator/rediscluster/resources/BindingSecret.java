@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDep
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -19,7 +20,6 @@ import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -128,8 +128,7 @@ public class BindingSecret extends OwnedResource<Secret> {
         SecretBuilder secret = new SecretBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, name, Labels.REDIS))
                 .withType("servicebinding.io/redis");
-        entries.forEach((key, value) ->
-                secret.addToData(key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+        entries.forEach((key, value) -> secret.addToData(key, SecretData.encode(value)));
         return secret.build();
     }
 }

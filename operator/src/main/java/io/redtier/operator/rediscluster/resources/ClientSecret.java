@@ -6,12 +6,11 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUndefined;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,9 +32,7 @@ public class ClientSecret extends OwnedResource<Secret> {
 
     public static Secret desired(RedisCluster cluster, String password) {
         Map<String, String> data = new TreeMap<>(UserSecret.data(ClientUser.withPassword(password)));
-        data.put(
-                ClusterNames.PASSWORD_KEY,
-                Base64.getEncoder().encodeToString(password.getBytes(StandardCharsets.UTF_8)));
+        data.put(ClusterNames.PASSWORD_KEY, SecretData.encode(password));
         return new SecretBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.clientSecret(cluster), UserSecret.COMPONENT))
                 .withType("Opaque")

@@ -21,6 +21,7 @@ import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsMove;
+import io.redtier.operator.rediscluster.upgrade.RunningServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -42,6 +43,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "identity.sh",
             "volume.sh",
             "damaged-files.sh",
+            "server-change.sh",
             "aof-holes.sh",
             "snapshot.sh",
             "empty-replica.sh",
@@ -116,6 +118,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                         : "")
                 + (Following.isFollowing(cluster) ? "FOLLOWING=yes\n" : "")
                 + (IsolationFencing.isOn(cluster) ? "FENCE_ISOLATED_PRIMARY=yes\n" : "")
+                + RunningServer.startVariable(cluster)
                 + repair(cluster)
                 + peers(cluster, dataPods);
     }
@@ -188,7 +191,8 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
         return (failoverMillis + 999) / 1000 + GATE_MARGIN_SECONDS;
     }
 
-    private static String script(String name) {
+    /** Returns one of the operator's shell scripts. */
+    public static String script(String name) {
         try (InputStream in = ConfigurationMap.class.getResourceAsStream("/redtier/rediscluster/" + name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

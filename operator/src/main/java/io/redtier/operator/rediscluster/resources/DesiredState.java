@@ -4,7 +4,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 
 /**
  * What the Kubernetes objects of a RedisCluster depend on beside its spec: what its nodes and pods have shown in one

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.Server;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.metadata.DeferredMetadata;
 import io.redtier.operator.rediscluster.rollout.DeferredSettings;
@@ -21,9 +22,10 @@ import java.util.stream.Stream;
  * are pulled. Immutable.
  *
  * @param repository the one that {@code spec.version} is a tag of
+ * @param valkeyRepository replaces {@code repository} if {@code spec.server} is Valkey
  * @param pullSecrets names of Secrets that each namespace with RedisClusters has
  */
-public record ImageSource(String repository, List<String> pullSecrets) {
+public record ImageSource(String repository, String valkeyRepository, List<String> pullSecrets) {
 
     private static final String REGISTRY = "registry";
     private static final String PULL_SECRETS = "pull-secrets";
@@ -37,17 +39,22 @@ public record ImageSource(String repository, List<String> pullSecrets) {
     public static ImageSource of(OperatorConfig config) {
         return new ImageSource(
                 config.rediscluster().imageRepository(),
+                config.rediscluster().valkeyImageRepository(),
                 config.rediscluster().imagePullSecrets().orElse(List.of()));
     }
 
     /** The repository as it is called without the registry that everybody takes for granted. */
-    String shortRepository() {
-        return repository.substring(defaultRegistry().length());
+    String shortRepository(RedisCluster cluster) {
+        return repository(cluster).substring(defaultRegistry(cluster).length());
     }
 
-    private String defaultRegistry() {
+    private String repository(RedisCluster cluster) {
+        return cluster.getSpec().getServer() == Server.Valkey ? valkeyRepository : repository;
+    }
+
+    private String defaultRegistry(RedisCluster cluster) {
         return DEFAULT_REGISTRIES.stream()
-                .filter(repository::startsWith)
+                .filter(repository(cluster)::startsWith)
                 .findFirst()
                 .orElse("");
     }
@@ -78,8 +85,8 @@ public record ImageSource(String repository, List<String> pullSecrets) {
     /** What is to be {@link #put} into new pod templates of a RedisCluster, including its common metadata and probes. */
     Map<String, String> settings(RedisCluster cluster) {
         Map<String, String> settings = new TreeMap<>();
-        if (cluster.getSpec().getImage() == null && !defaultRegistry().isEmpty()) {
-            settings.put(REGISTRY, defaultRegistry());
+        if (cluster.getSpec().getImage() == null && !defaultRegistry(cluster).isEmpty()) {
+            settings.put(REGISTRY, defaultRegistry(cluster));
         }
         if (!pullSecrets.isEmpty()) {
             settings.put(PULL_SECRETS, String.join(",", pullSecrets));

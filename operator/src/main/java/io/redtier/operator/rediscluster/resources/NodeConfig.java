@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -15,8 +16,10 @@ import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsMove;
 import io.redtier.operator.rediscluster.tls.TlsPods;
+import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +39,7 @@ public final class NodeConfig {
     public static AcceptedConfig initial(RedisCluster cluster) {
         String clients = ClusterSpec.clientCertificates(cluster) == ClientCertificates.None ? "no" : "optional";
         return AcceptedConfig.of(
-                change(cluster, Optional.empty(), ClusterSpec.wantsTls(cluster), clients, Set.of()), true);
+                change(cluster, Optional.empty(), ClusterSpec.wantsTls(cluster), clients, List.of(), Set.of()), true);
     }
 
     /**
@@ -46,7 +49,13 @@ public final class NodeConfig {
      */
     public static ConfigChange change(
             RedisCluster cluster, Context<RedisCluster> context, boolean tls, Set<String> learned) {
-        return change(cluster, map(cluster, context), tls, Certificates.clientAuthentication(context), learned);
+        return change(
+                cluster,
+                map(cluster, context),
+                tls,
+                Certificates.clientAuthentication(context),
+                TlsPods.sentinels(context),
+                learned);
     }
 
     /** How the nodes are to be spoken to, by what the ConfigMap says of it. */
@@ -79,14 +88,23 @@ public final class NodeConfig {
     }
 
     private static ConfigChange change(
-            RedisCluster cluster, Optional<ConfigMap> map, boolean tls, String clients, Set<String> learned) {
+            RedisCluster cluster,
+            Optional<ConfigMap> map,
+            boolean tls,
+            String clients,
+            List<Pod> sentinels,
+            Set<String> learned) {
         SortedMap<String, String> inForce = inForce(map);
         boolean sharded = ClusterSpec.isSharded(cluster);
         // A renewed certificate is no reason to let others in until every client has it.
         boolean insists = ClusterSpec.clientCertificates(cluster) == ClientCertificates.Required
                 && "yes".equals(inForce.get(TlsDirectives.CLIENTS));
+        // While TLS is being disabled, the nodes keep the policy that the spec no longer has.
+        TlsPolicy policy = ClusterSpec.wantsTls(cluster)
+                ? TlsPolicy.of(cluster.getSpec().getTls()).reachableBy(sentinels)
+                : TlsPolicy.read(inForce);
         Map<String, String> ofTls = tls
-                ? TlsDirectives.on(sharded, insists ? "yes" : clients)
+                ? TlsDirectives.on(sharded, insists ? "yes" : clients, policy)
                 : inForce.containsKey(TlsDirectives.PORT) ? TlsDirectives.off(sharded) : Map.of();
         return ConfigChange.of(
                 RedisConf.live(cluster, ofTls),

@@ -2,11 +2,11 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.OwnerReferences;
 import io.redtier.operator.rediscluster.metadata.AddedMetadata;
+import java.util.List;
 
 /** Name, namespace and labels of an object of a RedisCluster. Pure. */
 public final class OwnedMetadata {
@@ -22,13 +22,10 @@ public final class OwnedMetadata {
                         .build());
     }
 
-    /** For objects that no workflow applies, which else adds it. */
-    public static OwnerReference owner(RedisCluster cluster) {
-        return new OwnerReferenceBuilder()
-                .withApiVersion(cluster.getApiVersion())
-                .withKind(cluster.getKind())
-                .withName(cluster.getMetadata().getName())
-                .withUid(cluster.getMetadata().getUid())
-                .build();
+    /** Returns the metadata with an owner reference, for objects that no workflow applies. */
+    public static ObjectMeta withOwner(RedisCluster cluster, String name, String component) {
+        ObjectMeta metadata = of(cluster, name, component);
+        metadata.setOwnerReferences(List.of(OwnerReferences.to(cluster)));
+        return metadata;
     }
 }

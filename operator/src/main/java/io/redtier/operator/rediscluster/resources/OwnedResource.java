@@ -2,6 +2,8 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.DefaultContext;
+import io.javaoperatorsdk.operator.api.reconciler.dependent.ReconcileResult;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -23,6 +25,25 @@ public abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernete
     /** For the proxies that Quarkus makes of those that need more than their type. */
     protected OwnedResource() {
         this.objectName = cluster -> "";
+    }
+
+    /** Returns the reconciliation's working copy, which has the effective spec. The SDK passes the stored resource. */
+    static RedisCluster workingCopy(RedisCluster resource, Context<RedisCluster> context) {
+        return context.managedWorkflowAndDependentResourceContext()
+                .get(RedisCluster.class, RedisCluster.class)
+                .orElse(resource);
+    }
+
+    @Override
+    public ReconcileResult<R> reconcile(RedisCluster resource, Context<RedisCluster> context) {
+        return super.reconcile(workingCopy(resource, context), context);
+    }
+
+    /** The SDK computes the desired object from the context's stored resource, not from the argument of {@link #reconcile}. */
+    @Override
+    protected R getOrComputeDesired(Context<RedisCluster> context) {
+        return ((DefaultContext<RedisCluster>) context)
+                .getOrComputeDesiredStateFor(this, resource -> desired(workingCopy(resource, context), context));
     }
 
     @Override

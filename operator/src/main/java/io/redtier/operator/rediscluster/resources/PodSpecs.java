@@ -10,18 +10,21 @@ import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SchedulingSpec;
 import io.redtier.operator.Labels;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigFile;
+import io.redtier.operator.rediscluster.config.ModuleList;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.PodIdentity;
@@ -60,8 +63,8 @@ public final class PodSpecs {
 
     static List<EnvVar> environment(RedisCluster cluster) {
         return List.of(
-                fromField("POD_IP", "status.podIP"),
-                fromField("POD_UID", "metadata.uid"),
+                PodParts.fromField("POD_IP", "status.podIP"),
+                PodParts.fromField("POD_UID", "metadata.uid"),
                 value("CLUSTER_NAME", cluster.getMetadata().getName()),
                 value(PodIdentity.VARIABLE, PodIdentity.of(cluster).templateId()));
     }
@@ -77,6 +80,7 @@ public final class PodSpecs {
             String lines = ConfigFile.lines(config.atStart()).replace("$(", "$$(");
             all.add(value("REDIS_DIRECTIVES", lines));
         }
+        ModuleList.of(cluster).ifPresent(modules -> all.add(value(ModuleList.VARIABLE, modules)));
         if (ClusterSpec.hasLimit(cluster, "memory")) {
             all.add(new EnvVarBuilder()
                     .withName("MEMORY_LIMIT")
@@ -93,41 +97,21 @@ public final class PodSpecs {
         return all;
     }
 
-    private static EnvVar value(String name, String value) {
+    public static EnvVar value(String name, String value) {
         return new EnvVarBuilder().withName(name).withValue(value).build();
-    }
-
-    private static EnvVar fromField(String name, String path) {
-        return new EnvVarBuilder()
-                .withName(name)
-                .withNewValueFrom()
-                .withNewFieldRef()
-                .withApiVersion("v1")
-                .withFieldPath(path)
-                .endFieldRef()
-                .endValueFrom()
-                .build();
     }
 
     /** @param certificate name of the Secret with the certificate of these pods; empty when they need none */
     static List<VolumeMount> mounts(RedisCluster cluster, Optional<String> certificate) {
         List<VolumeMount> mounts = new ArrayList<>();
-        mounts.add(mount("config", CONFIG_PATH, true));
-        certificate.ifPresent(name -> mounts.add(mount(TlsPods.VOLUME, TlsDirectives.DIRECTORY, true)));
+        mounts.add(PodParts.mount("config", CONFIG_PATH, true));
+        certificate.ifPresent(name -> mounts.add(PodParts.mount(TlsPods.VOLUME, TlsDirectives.DIRECTORY, true)));
         if (ClusterSpec.hasPassword(cluster)) {
-            mounts.add(mount("auth", AUTH_PATH, true));
-            mounts.add(mount("users", USERS_PATH, true));
+            mounts.add(PodParts.mount("auth", AUTH_PATH, true));
+            mounts.add(PodParts.mount("users", USERS_PATH, true));
         }
-        mounts.add(mount("run", RUN_PATH, null));
+        mounts.add(PodParts.mount("run", RUN_PATH, null));
         return mounts;
-    }
-
-    public static VolumeMount mount(String volume, String path, Boolean readOnly) {
-        return new VolumeMountBuilder()
-                .withName(volume)
-                .withMountPath(path)
-                .withReadOnly(readOnly)
-                .build();
     }
 
     /**
@@ -217,5 +201,15 @@ public final class PodSpecs {
                 .withDrop("ALL")
                 .endCapabilities()
                 .build();
+    }
+
+    /** Returns {@code given}, or else the fallback, with a CPU limit only if Redis has one: a quota may require it. */
+    public static ResourceRequirements resources(
+            RedisCluster cluster, ResourceRequirements given, ResourceRequirements fallback) {
+        if (given != null) {
+            return given;
+        }
+        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(fallback);
+        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 }

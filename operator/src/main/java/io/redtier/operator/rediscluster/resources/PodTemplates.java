@@ -20,7 +20,10 @@ public final class PodTemplates {
     public static boolean areNews(
             RedisCluster cluster, AcceptedConfig config, ImageSource images, Context<RedisCluster> context) {
         StatefulSet wanted = DefaultRequests.add(
-                RedisStatefulSet.desired(cluster, images.shortRepository(), 0, config), cluster, images, context);
+                RedisStatefulSet.desired(cluster, images.shortRepository(cluster), 0, config),
+                cluster,
+                images,
+                context);
         return actual(wanted, context)
                 .filter(set -> TemplateRollback.isNews(wanted, set, ClusterSpec.approved(cluster)))
                 .isPresent();

@@ -26,7 +26,7 @@ public final class Preconditions {
                 DependentResource<HasMetadata, RedisCluster> dependent,
                 RedisCluster cluster,
                 Context<RedisCluster> context) {
-            return isMet(cluster, context);
+            return isMet(OwnedResource.workingCopy(cluster, context), context);
         }
     }
 

@@ -17,6 +17,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
@@ -63,7 +64,7 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
         return DataClaims.keep(
                 PodTemplates.choose(
                         DefaultRequests.add(
-                                desired(cluster, images.shortRepository(), state.dataPods(), state.config()),
+                                desired(cluster, images.shortRepository(cluster), state.dataPods(), state.config()),
                                 cluster,
                                 images,
                                 context),
@@ -124,11 +125,7 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
                 .withImage(ClusterSpec.image(cluster, imageRepository))
                 .withCommand(PodSpecs.script(ClusterSpec.isSharded(cluster) ? "start-cluster.sh" : "start-redis.sh"))
                 .withLifecycle(lifecycle(cluster))
-                .addNewPort()
-                .withName(Labels.REDIS)
-                .withContainerPort(RedisPorts.REDIS)
-                .withProtocol("TCP")
-                .endPort()
+                .addToPorts(PodParts.port(Labels.REDIS, RedisPorts.REDIS))
                 .withEnv(PodSpecs.environment(cluster))
                 .addAllToEnv(PodSpecs.startEnvironment(cluster, config))
                 .withResources(cluster.getSpec().getResources())
@@ -174,7 +171,7 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
 
     private static List<VolumeMount> mounts(RedisCluster cluster, Optional<String> certificate) {
         List<VolumeMount> mounts = new ArrayList<>(PodSpecs.mounts(cluster, certificate));
-        mounts.add(PodSpecs.mount(ClusterNames.DATA_VOLUME, "/data", null));
+        mounts.add(PodParts.mount(ClusterNames.DATA_VOLUME, "/data", null));
         return mounts;
     }
 

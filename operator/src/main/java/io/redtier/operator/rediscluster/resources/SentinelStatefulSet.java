@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -14,6 +13,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -24,6 +24,7 @@ import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.tls.TlsPods;
+import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,10 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                 TlsDirectives.areOn(DesiredState.of(cluster, context).config().live())
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
-        StatefulSet wanted = desired(cluster, images.shortRepository(), certificate);
+        StatefulSet wanted = desired(cluster, images.shortRepository(cluster), certificate);
+        addTlsPolicy(
+                wanted,
+                TlsPolicy.read(DesiredState.of(cluster, context).config().live()));
         new ResourceFit(
                         AppliedInputs.track(context, () -> limits.get(cluster)),
                         ClusterSpec.sentinel(cluster).getResources(),
@@ -71,6 +75,12 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                             .getAnnotations());
                 });
         return PodTemplates.choose(images.add(wanted, PodTemplates.actual(wanted, context), cluster), cluster, context);
+    }
+
+    private static void addTlsPolicy(StatefulSet set, TlsPolicy policy) {
+        set.getSpec().getTemplate().getSpec().getContainers().stream()
+                .filter(container -> container.getName().equals(Labels.SENTINEL))
+                .forEach(container -> container.getEnv().addAll(policy.sentinelEnvironment()));
     }
 
     /** @param certificate serial number of the one that they are to have; empty while they speak without TLS */
@@ -115,13 +125,10 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                 .withName(Labels.SENTINEL)
                 .withImage(ClusterSpec.image(cluster, imageRepository))
                 .withCommand(PodSpecs.script("start-sentinel.sh"))
-                .addNewPort()
-                .withName(Labels.SENTINEL)
-                .withContainerPort(RedisPorts.SENTINEL)
-                .withProtocol("TCP")
-                .endPort()
+                .addToPorts(PodParts.port(Labels.SENTINEL, RedisPorts.SENTINEL))
                 .withEnv(PodSpecs.environment(cluster))
-                .withResources(resources(cluster))
+                .withResources(PodSpecs.resources(
+                        cluster, ClusterSpec.sentinel(cluster).getResources(), FALLBACK))
                 .withTerminationMessagePolicy(PodSpecs.LAST_WORDS)
                 .withSecurityContext(PodSpecs.containerSecurity())
                 .withReadinessProbe(Probes.frequent("ready", Labels.SENTINEL, 5, 3))
@@ -131,15 +138,5 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                 .withVolumes(PodSpecs.volumes(cluster, USERS, secret))
                 .endSpec()
                 .build();
-    }
-
-    /** With a CPU limit where Redis has one, too: a quota may ask for one of every container. */
-    private static ResourceRequirements resources(RedisCluster cluster) {
-        ResourceRequirements given = ClusterSpec.sentinel(cluster).getResources();
-        if (given != null) {
-            return given;
-        }
-        ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder(FALLBACK);
-        return (ClusterSpec.hasLimit(cluster, "cpu") ? resources : resources.removeFromLimits("cpu")).build();
     }
 }

@@ -14,6 +14,7 @@ import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.network.ServiceOptions;
 import java.util.Map;
 
 /** The Services of a RedisCluster. */
@@ -34,13 +35,15 @@ public final class Services {
 
         public static Service desired(RedisCluster cluster) {
             String name = cluster.getMetadata().getName();
-            return clusterIp(
+            return ServiceOptions.primary(
                     cluster,
-                    ClusterNames.primary(cluster),
-                    Labels.REDIS,
-                    ClusterSpec.hasSentinels(cluster)
-                            ? Labels.roleSelector(name, Labels.PRIMARY)
-                            : Labels.selector(name, Labels.REDIS));
+                    clusterIp(
+                            cluster,
+                            ClusterNames.primary(cluster),
+                            Labels.REDIS,
+                            ClusterSpec.hasSentinels(cluster)
+                                    ? Labels.roleSelector(name, Labels.PRIMARY)
+                                    : Labels.selector(name, Labels.REDIS)));
         }
     }
 
@@ -66,11 +69,15 @@ public final class Services {
         /** @param replicaServes whether any replica is ready */
         public static Service desired(RedisCluster cluster, boolean replicaServes) {
             String name = cluster.getMetadata().getName();
-            return clusterIp(
+            return ServiceOptions.read(
                     cluster,
-                    ClusterNames.readService(cluster),
-                    Labels.REDIS,
-                    replicaServes ? Labels.roleSelector(name, Labels.REPLICA) : Labels.selector(name, Labels.REDIS));
+                    clusterIp(
+                            cluster,
+                            ClusterNames.readService(cluster),
+                            Labels.REDIS,
+                            replicaServes
+                                    ? Labels.roleSelector(name, Labels.REPLICA)
+                                    : Labels.selector(name, Labels.REDIS)));
         }
     }
 
@@ -99,8 +106,13 @@ public final class Services {
 
         public static Service desired(RedisCluster cluster) {
             String name = cluster.getMetadata().getName();
-            return clusterIp(
-                    cluster, ClusterNames.sentinel(cluster), Labels.SENTINEL, Labels.selector(name, Labels.SENTINEL));
+            return ServiceOptions.sentinel(
+                    cluster,
+                    clusterIp(
+                            cluster,
+                            ClusterNames.sentinel(cluster),
+                            Labels.SENTINEL,
+                            Labels.selector(name, Labels.SENTINEL)));
         }
     }
 
@@ -137,16 +149,10 @@ public final class Services {
 
     /** A name for each of the selected pods, ready or not. */
     private static Service headless(RedisCluster cluster, String name, String component, Map<String, String> selector) {
-        return new ServiceBuilder()
-                .withMetadata(OwnedMetadata.of(cluster, name, component))
-                .withNewSpec()
-                .withType("ClusterIP")
-                .withClusterIP("None")
-                .withPublishNotReadyAddresses(true)
-                .withSelector(selector)
-                .withPorts(port(component))
-                .endSpec()
-                .build();
+        Service service = clusterIp(cluster, name, component, selector);
+        service.getSpec().setClusterIP("None");
+        service.getSpec().setPublishNotReadyAddresses(true);
+        return ServiceOptions.headless(cluster, service);
     }
 
     private static ServicePort port(String component) {

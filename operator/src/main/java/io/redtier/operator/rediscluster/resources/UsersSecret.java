@@ -7,14 +7,13 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -43,7 +42,7 @@ public class UsersSecret extends OwnedResource<Secret> {
         files.defaultPassword().ifPresent(password -> entries.put(Passwords.DEFAULT_USER, password));
         entries.put(ClusterNames.USERS_FILE, files.dataNodes());
         entries.put(ClusterNames.SENTINEL_USERS_FILE, files.sentinels());
-        entries.replaceAll((key, value) -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        entries.replaceAll((key, value) -> SecretData.encode(value));
         return new SecretBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.usersSecret(cluster), Labels.REDIS))
                 .withType("Opaque")

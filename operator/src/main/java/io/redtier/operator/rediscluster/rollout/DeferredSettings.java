@@ -28,17 +28,6 @@ public final class DeferredSettings {
     private DeferredSettings() {}
 
     /**
-     * As {@link #add(StatefulSet, Optional, List, Supplier, BiFunction)}, where an earlier operator has written none.
-     */
-    public static StatefulSet add(
-            StatefulSet wanted,
-            Optional<StatefulSet> actual,
-            Supplier<Map<String, String>> latest,
-            BiFunction<StatefulSet, Map<String, String>, StatefulSet> put) {
-        return add(wanted, actual, List.of(Map.of()), latest, put);
-    }
-
-    /**
      * {@code wanted} with settings; to be called before {@link TemplateRollback#decide}.
      *
      * @param wanted what the spec asks for, without any of them

@@ -10,6 +10,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Finds the pods that the StatefulSets of a RedisCluster lack because admission rejects them. Thread-safe. */
+@Singleton
 public final class RejectedPods {
 
     /** Kubernetes needs a moment to release the quota of a deleted pod, and rejects the new pod until then. */

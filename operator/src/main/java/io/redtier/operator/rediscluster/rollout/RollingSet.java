@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.redtier.operator.rediscluster.plan.NodeView;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -92,7 +94,6 @@ public record RollingSet(
      * A pod in a rolling update. Immutable.
      *
      * @param name of the pod
-     * @param ordinal its index in its StatefulSet, from 0
      * @param version resource version of the pod, so that none but the one that was looked at is deleted
      * @param current whether it was made of the template that its StatefulSet has now
      * @param ready whether Kubernetes calls it ready
@@ -103,7 +104,6 @@ public record RollingSet(
      */
     public record RollingPod(
             String name,
-            int ordinal,
             String version,
             boolean current,
             boolean ready,
@@ -117,29 +117,24 @@ public record RollingSet(
         private static final String CERTIFICATE = "tls";
 
         static RollingPod of(Pod pod, String revision) {
-            String name = pod.getMetadata().getName();
             return new RollingPod(
-                    name,
-                    Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)),
+                    pod.getMetadata().getName(),
                     pod.getMetadata().getResourceVersion(),
                     revision.equals(pod.getMetadata().getLabels().get(REVISION)),
-                    isReady(pod),
+                    Readiness.isPodReady(pod),
                     pod.getMetadata().getDeletionTimestamp() != null,
                     since(pod),
                     PodStartFailure.of(pod),
                     hasCertificate(pod.getSpec()));
         }
 
+        public int ordinal() {
+            return NodeView.ordinalOf(name);
+        }
+
         /** Whether pods of this kind speak TLS, or are about to. */
         static boolean hasCertificate(PodSpec pod) {
             return pod.getVolumes().stream().anyMatch(volume -> CERTIFICATE.equals(volume.getName()));
-        }
-
-        private static boolean isReady(Pod pod) {
-            return pod.getStatus() != null
-                    && pod.getStatus().getConditions() != null
-                    && pod.getStatus().getConditions().stream()
-                            .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus()));
         }
 
         /** A pod that was ready and is not for a moment has nothing to do with the time that a new one may take. */

@@ -4,7 +4,6 @@ import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.rollout;
 
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
@@ -16,9 +17,6 @@ import java.util.stream.Collectors;
  * @param wayOut what a person can do instead of approving, a sentence
  */
 public record SoleCopies(Map<String, String> byPod, String edit, String approved, String wayOut) {
-
-    /** Reason of the problem that a restart would lose data. */
-    public static final String REASON = "RestartNeedsApproval";
 
     public SoleCopies {
         byPod = Map.copyOf(byPod);
@@ -48,7 +46,7 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
     /** How to go on where replicas that are to go in the end can't take anybody's place. */
     Problem describeWithout(String template) {
         return new Problem(
-                REASON,
+                ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                 "excess replicas are kept until all other pods run with the new template",
                 List.of(approval(
                         edit,
@@ -64,7 +62,7 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
                 .map(pod -> pod.name() + " (" + byPod.get(pod.name()) + ")")
                 .collect(Collectors.joining(", "));
         return new Problem(
-                REASON,
+                ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                 "these pods are not restarted with the new template, because their "
                         + "memory holds the only copy of their data: " + held + ". " + wayOut,
                 List.of(approval(edit, template, "restart " + names + " anyway and lose that data")));

@@ -84,7 +84,7 @@ record CrashDetection(ClusterView view, TopologySpec spec) {
     }
 
     private boolean isQuick(Watch watch) {
-        return watch.suspected() || watch.settings().downAfterMillis() <= LOWERED_MILLIS;
+        return watch.suspicion().suspected() || watch.settings().downAfterMillis() <= LOWERED_MILLIS;
     }
 
     /** Returns the primary if its process is gone. A deleted pod no longer has the address, so its name is used. */
@@ -114,8 +114,8 @@ record CrashDetection(ClusterView view, TopologySpec spec) {
                 && !node.terminating()
                 && node.data().primaryHost().equals(primaryIp)
                 && !node.data().linkUp()
-                && !node.data().copying()
-                && node.data().linkDownMillis() <= RECENT_MILLIS;
+                && !node.data().link().copying()
+                && node.data().link().downMillis() <= RECENT_MILLIS;
     }
 
     private static boolean hasSameData(NodeView node, NodeView other) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.FollowRelay;
@@ -39,7 +40,7 @@ public record FollowerPlanner(ClusterView view, TopologySpec spec, Optional<Stri
         List<Problem> problems = view.up().stream()
                 .filter(this::hasOwnWrites)
                 .map(node -> new Problem(
-                        "DataAtRisk",
+                        Degraded.DATA_AT_RISK,
                         node.pod() + " runs as a primary although the RedisCluster is not promoted. It is not"
                                 + " attached to the source, because that would erase its writes",
                         List.of(erasure(node))))

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -106,7 +107,7 @@ public final class Planner {
                 "let " + node.pod() + " replicate from the empty primary " + primary.pod() + "; its keys will be lost");
         if (node.data().keys() > 0 && primary.isBlank() && !erase.isTaken(spec.approved())) {
             problems.add(new Problem(
-                    "DataAtRisk",
+                    Degraded.DATA_AT_RISK,
                     node.pod() + " holds " + node.data().keys() + " keys, but the primary " + primary.pod()
                             + " is empty. The node is not attached as a replica, because that would erase its keys",
                     List.of(erase)));
@@ -137,7 +138,7 @@ public final class Planner {
             steps.add(new Replicate(node, primary, demote.reason()));
         } else {
             problems.add(new Problem(
-                    "DataAtRisk",
+                    Degraded.DATA_AT_RISK,
                     node.pod() + " runs as a second primary and may hold writes that the primary " + primary.pod()
                             + " lacks. The node is not attached as a replica, because that would erase those writes."
                             + " Copy the keys that you need from it first",

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -48,14 +49,14 @@ final class PrimaryChoice {
     /** Why the sentinels are to be left to find a new primary, if they can. */
     private Optional<Problem> leftToSentinels() {
         if (view.watches().anyMatch(Watch::failingOver)) {
-            return Optional.of(new Problem("FailoverInProgress", "the sentinels are promoting a replica"));
+            return Optional.of(new Problem(Degraded.FAILOVER_IN_PROGRESS, "the sentinels are promoting a replica"));
         }
         Map<String, List<Watch>> byAddress = view.watches().collect(Collectors.groupingBy(Watch::ip));
         return byAddress.values().stream()
                 .max(Comparator.comparing(List::size))
                 .filter(this::canFailOver)
                 .map(watches -> new Problem(
-                        "WaitingForFailover",
+                        Degraded.WAITING_FOR_FAILOVER,
                         "the primary at " + watches.get(0).ip() + " does not answer; " + watches.size()
                                 + " sentinels monitor it and will promote a replica"));
     }
@@ -74,7 +75,7 @@ final class PrimaryChoice {
                 .filter(node -> node.data().primaryHost().equals(any.ip()))
                 .anyMatch(node -> agreeing.stream().anyMatch(w -> w.replicas().contains(node.ip())));
         long patience = any.settings().downAfterMillis() + 3 * any.settings().failoverTimeoutMillis();
-        boolean inTime = agreeing.stream().allMatch(w -> w.downMillis() <= patience);
+        boolean inTime = agreeing.stream().allMatch(w -> w.suspicion().downMillis() <= patience);
         return agreeing.size() >= needed && candidateKnown && inTime;
     }
 
@@ -107,7 +108,8 @@ final class PrimaryChoice {
         long up = view.up().size();
         return unseen().isEmpty() && (up == 0 || !view.wasFormed() && up * 2 <= spec.dataPods())
                 ? Optional.of(new Problem(
-                        "WaitingForNodes", up + " of " + spec.dataPods() + " nodes answer; more than half are needed"))
+                        Degraded.WAITING_FOR_NODES,
+                        up + " of " + spec.dataPods() + " nodes answer; more than half are needed"))
                 : Optional.empty();
     }
 
@@ -238,14 +240,14 @@ final class PrimaryChoice {
                     .map(node -> node.pod() + " (" + explain(node) + ")")
                     .collect(Collectors.joining(", "));
             return new Undecided(new Problem(
-                    "WaitingForNodes",
+                    Degraded.WAITING_FOR_NODES,
                     "no primary is chosen until these pods report what data they hold: " + list,
                     approvals));
         }
         String list = candidates.stream()
                 .map(node -> node.pod() + " (" + node.data().keys() + " keys)")
                 .collect(Collectors.joining(", "));
-        return new Undecided(new Problem("AmbiguousPrimary", doubt + list, approvals));
+        return new Undecided(new Problem(Degraded.AMBIGUOUS_PRIMARY, doubt + list, approvals));
     }
 
     /** Whether one that has data holds clearly more than another one that has some. */

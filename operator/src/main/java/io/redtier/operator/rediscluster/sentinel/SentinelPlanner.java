@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
@@ -85,7 +86,7 @@ final class SentinelPlanner {
         return rivals.isEmpty() || elected
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        "SentinelsDisagree",
+                        Degraded.SENTINELS_DISAGREE,
                         "the sentinels disagree: they monitor " + primary.pod()
                                 + " and another node, and each may hold data that the other lacks; delete the pod (and"
                                 + " volume) whose data you do not need",

@@ -27,7 +27,7 @@ public record SentinelQuorum(Set<String> cutOff, Optional<String> problem) {
         }
         Set<String> cutOff = view.livingSentinels()
                 .filter(sentinel -> sentinel.watches(primary.get().ip()))
-                .filter(sentinel -> sentinel.watch().orElseThrow().downMillis() >= CUT_OFF_MILLIS)
+                .filter(sentinel -> sentinel.watch().orElseThrow().suspicion().downMillis() >= CUT_OFF_MILLIS)
                 .map(SentinelView::pod)
                 .collect(Collectors.toUnmodifiableSet());
         long working = view.watches().count() - cutOff.size();

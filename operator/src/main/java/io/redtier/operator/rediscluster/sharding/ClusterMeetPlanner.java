@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -36,7 +37,7 @@ final class ClusterMeetPlanner {
         this.ids = up.stream().map(ShardNode::id).collect(Collectors.toSet());
         if (ids.size() < up.size()) {
             problems.add(new Problem(
-                    "DuplicateNodeId",
+                    Degraded.DUPLICATE_NODE_ID,
                     "two pods have the same node ID because a volume was copied; delete the pod and"
                             + " volume of the copy"));
             return;
@@ -133,7 +134,7 @@ final class ClusterMeetPlanner {
                 return;
             }
             problems.add(new Problem(
-                    "TwoHistories",
+                    Degraded.TWO_HISTORIES,
                     node.pod() + " claims slots " + node.slots()
                             + " that belong to nodes it has never met. The operator does not join them, because"
                             + " one side would lose its data. Delete the pod and volume whose data you do not need",
@@ -155,11 +156,16 @@ final class ClusterMeetPlanner {
             return Optional.empty();
         }
         Set<String> addresses = view.nodes().stream().map(ShardNode::ip).collect(Collectors.toSet());
-        long youngest = up.stream().mapToLong(ShardNode::uptimeMillis).min().orElse(0);
+        long youngest = up.stream()
+                .mapToLong(node -> node.vitals().uptimeMillis())
+                .min()
+                .orElse(0);
         return up.stream()
                 .flatMap(node -> node.entries().stream())
-                .filter(entry -> !ids.contains(entry.id()) && entry.connected() && !entry.failed())
-                .filter(entry -> entry.silentMillis() < youngest && !addresses.contains(entry.ip()))
+                .filter(entry -> !ids.contains(entry.id())
+                        && entry.liveness().connected()
+                        && !entry.liveness().failed())
+                .filter(entry -> entry.liveness().silentMillis() < youngest && !addresses.contains(entry.ip()))
                 .findFirst();
     }
 
@@ -173,7 +179,7 @@ final class ClusterMeetPlanner {
             return;
         }
         problems.add(new Problem(
-                "ForeignNode",
+                Degraded.FOREIGN_NODE,
                 "a node at " + foreigner.ip() + " (" + foreigner.id()
                         + ") is a cluster member but not a pod of this RedisCluster, which blocks all changes."
                         + " If this persists, run CLUSTER FORGET " + foreigner.id() + " on every node",

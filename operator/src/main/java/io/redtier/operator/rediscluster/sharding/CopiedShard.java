@@ -47,7 +47,8 @@ record CopiedShard(int number, Slots slots, List<ShardNode> pods, List<ShardNode
 
     /** Returns whether the Redis node has received the shard's data. After a restart, only its keys show that. */
     static boolean holdsCopy(ShardNode node) {
-        return node.linkDownMillis() != Long.MAX_VALUE || node.node().data().keys() > 0;
+        return node.vitals().linkDownMillis() != Long.MAX_VALUE
+                || node.node().data().keys() > 0;
     }
 
     /** Returns the follower with the most recent data. */

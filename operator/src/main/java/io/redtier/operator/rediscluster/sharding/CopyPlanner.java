@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -49,7 +50,7 @@ public final class CopyPlanner {
                 resumePromotion(shard, steps, problems);
             } else if (!promoting && shard.promoted()) {
                 problems.add(new Problem(
-                        "PromotedManually",
+                        Degraded.PROMOTED_MANUALLY,
                         "slots " + shard.slots() + " no longer follow the source, because a Redis node took them over."
                                 + " Set spec.source.promote to Force, or recreate the RedisCluster"));
             }
@@ -140,7 +141,8 @@ public final class CopyPlanner {
     private void resumePromotion(CopiedShard shard, List<Step> steps, List<Problem> problems) {
         Optional<ShardNode> newest = shard.newest();
         if (newest.isEmpty()) {
-            problems.add(new Problem("WaitingForNodes", "the promotion waits for a pod of slots " + shard.slots()));
+            problems.add(
+                    new Problem(Degraded.WAITING_FOR_NODES, "the promotion waits for a pod of slots " + shard.slots()));
             return;
         }
         ShardNode node = newest.get();
@@ -152,7 +154,7 @@ public final class CopyPlanner {
             steps.add(new Takeover(node, approval.reason()));
         } else {
             problems.add(new Problem(
-                    "WaitingForNodes",
+                    Degraded.WAITING_FOR_NODES,
                     "the promotion of slots " + shard.slots() + " waits, because " + node.pod()
                             + " may lack data. Make the source or the other pods of this shard reachable",
                     List.of(approval)));
@@ -219,7 +221,7 @@ public final class CopyPlanner {
             }
         } else {
             problems.add(new Problem(
-                    "DataAtRisk",
+                    Degraded.DATA_AT_RISK,
                     node.pod() + " has an outdated address of the relay, and the only copy of its shard."
                             + " If the source still has the data, delete the pod"));
         }
@@ -257,7 +259,7 @@ public final class CopyPlanner {
             if (!node.node().roleLabel().equals(Labels.REPLICA)) {
                 steps.add(new LabelRole(node.node(), Labels.REPLICA, reason));
             }
-            if (!node.shardLabel().equals(String.valueOf(shard.number()))) {
+            if (!node.placement().shardLabel().equals(String.valueOf(shard.number()))) {
                 steps.add(new LabelShard(node, shard.number(), reason));
             }
         }

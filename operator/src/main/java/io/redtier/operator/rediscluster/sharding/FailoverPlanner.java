@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -85,9 +86,11 @@ final class FailoverPlanner {
         if (replicas.isEmpty()) {
             lost = true;
             reassignLostSlots(id, slots);
-        } else if (ownership.hasMajority() && !last.ip().isEmpty() && last.silentMillis() <= spec.patienceMillis()) {
+        } else if (ownership.hasMajority()
+                && !last.ip().isEmpty()
+                && last.liveness().silentMillis() <= spec.patienceMillis()) {
             problems.add(new Problem(
-                    "WaitingForFailover",
+                    Degraded.WAITING_FOR_FAILOVER,
                     "the primary of slots " + slots + " at " + last.ip()
                             + " does not answer; the other primaries will promote one of " + names(replicas)));
             forceElection(id, slots, last, replicas);
@@ -120,7 +123,7 @@ final class FailoverPlanner {
             return;
         }
         problems.add(new Problem(
-                "WaitingForFailover",
+                Degraded.WAITING_FOR_FAILOVER,
                 replica.pod() + " will replace its lost primary as soon as it learns that slots " + moved
                         + " now belong to other shards"));
     }
@@ -140,11 +143,11 @@ final class FailoverPlanner {
                 replicas.stream().noneMatch(node -> node.node().data().linkUp());
         boolean othersMayBeBetter = replica.entries().stream()
                 .anyMatch(entry -> entry.primaryId().equals(id)
-                        && !entry.failed()
+                        && !entry.liveness().failed()
                         && replicas.stream().noneMatch(node -> node.id().equals(entry.id())));
         if (ended
                 && allNoticed
-                && replica.linkDownMillis() <= spec.nodeTimeoutMillis()
+                && replica.vitals().linkDownMillis() <= spec.nodeTimeoutMillis()
                 && !othersMayBeBetter
                 && ownership.canBeElected(replica)
                 && elections.isEmpty()) {
@@ -172,7 +175,7 @@ final class FailoverPlanner {
                     "its primary was lost while importing slots and may have held keys of those slots");
         } else {
             problems.add(new Problem(
-                    "WaitingForFailover",
+                    Degraded.WAITING_FOR_FAILOVER,
                     "the node at " + last.ip()
                             + ", which is importing slots, does not answer; if this persists, one of " + names(replicas)
                             + " will take over"));
@@ -183,7 +186,7 @@ final class FailoverPlanner {
         ClusterNodesEntry last = ownership.absent().get(id);
         if (allPodsSeen() && !isDead(last)) {
             problems.add(new Problem(
-                    "WaitingForNodes",
+                    Degraded.WAITING_FOR_NODES,
                     "slots " + slots + " are owned by a node at " + last.ip() + " (" + id
                             + ") that is not a pod of this RedisCluster but was recently active. The slots are not"
                             + " reassigned while that node is active. If this persists, stop the node, or run"
@@ -221,7 +224,7 @@ final class FailoverPlanner {
 
     private Problem waitingForNodes(Slots slots, List<ApprovalRequest> approvals) {
         return new Problem(
-                "WaitingForNodes",
+                Degraded.WAITING_FOR_NODES,
                 "slots " + slots
                         + " have no running owner and are not reassigned until these pods report what data they hold: "
                         + names(missing()),
@@ -257,7 +260,7 @@ final class FailoverPlanner {
     }
 
     private boolean isDead(ClusterNodesEntry last) {
-        return last.failed() || last.silentMillis() > spec.patienceMillis();
+        return last.liveness().failed() || last.liveness().silentMillis() > spec.patienceMillis();
     }
 
     private Forget forget(String id, String reason) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -120,8 +121,10 @@ final class ReplicaAntiAffinity {
 
     /** How close the copies of a slot are, the more the closer. */
     static int cost(ShardNode node, Stream<ShardNode> others) {
-        return others.mapToInt(other -> (isSame(node.machine(), other.machine()) ? SAME_MACHINE : 0)
-                        + (isSame(node.zone(), other.zone()) ? SAME_ZONE : 0))
+        PodPlacement own = node.placement();
+        return others.map(ShardNode::placement)
+                .mapToInt(other -> (isSame(own.machine(), other.machine()) ? SAME_MACHINE : 0)
+                        + (isSame(own.zone(), other.zone()) ? SAME_ZONE : 0))
                 .sum();
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -112,7 +113,8 @@ final class ReplicaPlanner {
     }
 
     private boolean isCalm() {
-        return view.nodes().stream().allMatch(node -> spec.keeps(node) && node.uptimeMillis() >= CALM_MILLIS);
+        return view.nodes().stream()
+                .allMatch(node -> spec.keeps(node) && node.vitals().uptimeMillis() >= CALM_MILLIS);
     }
 
     /**
@@ -179,7 +181,7 @@ final class ReplicaPlanner {
             return;
         }
         problems.add(new Problem(
-                "DataAtRisk",
+                Degraded.DATA_AT_RISK,
                 node.pod() + " holds " + node.node().data().keys()
                         + " keys but owns no slots. It is not attached as a replica, because that would erase"
                         + " the keys. Delete the pod and volume of " + node.pod() + " if you do not need its data",

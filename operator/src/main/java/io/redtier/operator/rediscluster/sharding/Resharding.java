@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
@@ -17,14 +19,8 @@ import java.util.stream.Collectors;
 /** Plans slot migrations to the target shards; only while no node is missing or failed. */
 public final class Resharding {
 
-    /** Reason of the problem that shards can't be given up, since the others could not hold their data. */
-    public static final String REFUSED = "ScaleInRefused";
-
-    /** Reason of the problem that slots can't be moved, for a key of theirs or the node that is to have them. */
-    public static final String BLOCKED = "SlotsNotMovable";
-
     /** Reasons of problems that only keep slots where they are. */
-    public static final Set<String> STANDSTILL = Set.of(REFUSED, BLOCKED);
+    public static final Set<Reason> STANDSTILL = Set.of(Degraded.SCALE_IN_REFUSED, Degraded.SLOTS_NOT_MOVABLE);
 
     /** How full the primaries that stay may get, in percent of their limit: clients and replicas need some, too. */
     private static final int FULL_PERCENT = 90;
@@ -45,16 +41,16 @@ public final class Resharding {
             return Optional.empty();
         }
         long data = targetShards.all().stream()
-                .mapToLong(shard -> shard.primary().memory().dataBytes())
+                .mapToLong(shard -> shard.primary().vitals().memory().dataBytes())
                 .sum();
         long each = data / spec.shards();
         return targetShards.kept().stream()
-                .map(shard -> shard.primary().memory())
+                .map(shard -> shard.primary().vitals().memory())
                 .filter(memory ->
                         memory.maxBytes() > 0 && memory.emptyBytes() + each > memory.maxBytes() / 100 * FULL_PERCENT)
                 .findFirst()
                 .map(memory -> new Problem(
-                        REFUSED,
+                        Degraded.SCALE_IN_REFUSED,
                         "the data of all shards (" + mebibytes(data) + ") does not fit into " + spec.shards()
                                 + " primaries: each would hold " + mebibytes(each) + " and may use " + FULL_PERCENT
                                 + " % of its " + mebibytes(memory.maxBytes())
@@ -82,7 +78,7 @@ public final class Resharding {
         return targetShards.missing() == 0
                 // Who has just joined serves nothing for a moment, and not everybody has heard of it yet.
                 && primaries.stream()
-                        .allMatch(node -> node.stateOk()
+                        .allMatch(node -> node.vitals().stateOk()
                                 && primaries.stream()
                                         .allMatch(
                                                 other -> node.knowsAddressOf(other) && node.canOverrideEpochOf(other)))

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
 import java.util.List;
 import java.util.Optional;
@@ -10,45 +11,26 @@ import java.util.Optional;
  * A data pod of mode Cluster and its Redis, as last observed. Immutable.
  *
  * @param node the pod, and what its Redis says of its data
- * @param machine name of the Kubernetes node it runs on; empty while it has none
- * @param zone of that Kubernetes node; empty when it is not known
- * @param shardLabel value of the shard label of the pod; empty when it has none
  * @param id node id of its Redis; empty unless it answers
  * @param key what tells the key of its shard from others without giving it away, see {@link ReplicationKeyPlanner};
  *     empty where there is none, and unless it answers
- * @param uptimeMillis how long its Redis runs, in milliseconds; 0 unless it answers
- * @param linkDownMillis for how long it has not been connected to its primary, in milliseconds; 0 while it is, and for
- *     a primary
- * @param stateOk whether its Redis says that the cluster is well ({@code cluster_state:ok})
- * @param memory what it says of its memory
  * @param entries its CLUSTER NODES, itself included; empty unless it answers
  */
 public record ShardNode(
-        NodeView node,
-        String machine,
-        String zone,
-        String shardLabel,
-        String id,
-        String key,
-        long uptimeMillis,
-        long linkDownMillis,
-        boolean stateOk,
-        NodeMemory memory,
-        List<ClusterNodesEntry> entries) {
+        NodeView node, PodPlacement placement, String id, String key, Vitals vitals, List<ClusterNodesEntry> entries) {
 
     public ShardNode {
         entries = List.copyOf(entries);
     }
 
     /** A pod whose Redis gives no answer. */
-    public static ShardNode silent(NodeView node, String machine, String zone, String shardLabel) {
-        return new ShardNode(node, machine, zone, shardLabel, "", "", 0, 0, false, NodeMemory.NONE, List.of());
+    public static ShardNode silent(NodeView node, PodPlacement placement) {
+        return new ShardNode(node, placement, "", "", new Vitals(0, 0, false, NodeMemory.NONE), List.of());
     }
 
     /** The same with other entries. */
     public ShardNode with(List<ClusterNodesEntry> others) {
-        return new ShardNode(
-                node, machine, zone, shardLabel, id, key, uptimeMillis, linkDownMillis, stateOk, memory, others);
+        return new ShardNode(node, placement, id, key, vitals, others);
     }
 
     public String pod() {
@@ -108,7 +90,7 @@ public record ShardNode(
 
     /** The slots that it marks as being migrated. */
     MigratingSlots migratingSlots() {
-        return self().map(ClusterNodesEntry::migratingSlots).orElse(MigratingSlots.NONE);
+        return self().map(entry -> entry.claim().migratingSlots()).orElse(MigratingSlots.NONE);
     }
 
     /** The id of the node that it replicates; empty for a primary. */
@@ -144,7 +126,7 @@ public record ShardNode(
 
     /** Whether it has a connection to the cluster port of the node with that id, which only a living one keeps. */
     public boolean isConnectedTo(String otherId) {
-        return entryOf(otherId).filter(ClusterNodesEntry::connected).isPresent();
+        return entryOf(otherId).filter(entry -> entry.liveness().connected()).isPresent();
     }
 
     /** Returns whether both Redis nodes are connected to the current address of the other on the cluster bus. */
@@ -159,6 +141,17 @@ public record ShardNode(
     boolean isStopped() {
         return node.state() == State.STOPPED;
     }
+
+    /**
+     * What a Redis node reports about its own health.
+     *
+     * @param uptimeMillis how long its Redis runs, in milliseconds; 0 unless it answers
+     * @param linkDownMillis for how long it has not been connected to its primary, in milliseconds; 0 while it is, and for
+     *     a primary
+     * @param stateOk whether its Redis says that the cluster is well ({@code cluster_state:ok})
+     * @param memory what it says of its memory
+     */
+    public record Vitals(long uptimeMillis, long linkDownMillis, boolean stateOk, NodeMemory memory) {}
 
     /**
      * Memory of a node, as it reports it. Immutable.

@@ -70,7 +70,7 @@ public final class ShardsHealth {
         if (shard.isEmpty()) {
             return Optional.of("has no shard yet");
         }
-        if (!node.stateOk()) {
+        if (!node.vitals().stateOk()) {
             return Optional.of("cannot reach a majority of the primaries");
         }
         if (node != shard.get().primary() && !shard.get().isInSync(node)) {
@@ -79,8 +79,9 @@ public final class ShardsHealth {
         if (!node.migratingSlots().isEmpty()) {
             return Optional.of("has slots that are being migrated");
         }
-        Optional<ClusterNodesEntry> failed =
-                node.entries().stream().filter(ClusterNodesEntry::failed).findFirst();
+        Optional<ClusterNodesEntry> failed = node.entries().stream()
+                .filter(entry -> entry.liveness().failed())
+                .findFirst();
         return failed.map(entry -> "reports the node at " + entry.ip() + " as failed");
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -93,7 +94,7 @@ public final class ShardsPlanner {
         steps.addAll(failoverPlanner.forgets());
         problems.addAll(replicaPlanner.problems());
         new UnreachableExcessPods(view, spec).problem().ifPresent(problems::add);
-        view.blocked().reasons().forEach(reason -> problems.add(new Problem(Resharding.BLOCKED, reason)));
+        view.blocked().reasons().forEach(reason -> problems.add(new Problem(Degraded.SLOTS_NOT_MOVABLE, reason)));
         steps.addAll(moves);
         return new Plan(Optional.empty(), steps, problems);
     }
@@ -151,7 +152,7 @@ public final class ShardsPlanner {
 
     private Problem disputed() {
         return new Problem(
-                "WaitingForNodes",
+                Degraded.WAITING_FOR_NODES,
                 "slots " + ownership.disputed() + " are owned by "
                         + ownership.disputedOwners().stream()
                                 .map(ShardNode::pod)
@@ -178,7 +179,7 @@ public final class ShardsPlanner {
                 ownership.shards().stream().map(Shard::primary).toList();
         List<ShardNode> chosen = newPrimaries(primaries);
         if (chosen.isEmpty() && primaries.isEmpty()) {
-            problems.add(new Problem("WaitingForNodes", "no node can become a primary yet"));
+            problems.add(new Problem(Degraded.WAITING_FOR_NODES, "no node can become a primary yet"));
             return;
         }
         if (chosen.isEmpty()) {
@@ -210,7 +211,7 @@ public final class ShardsPlanner {
             return;
         }
         problems.add(new Problem(
-                "WaitingForNodes",
+                Degraded.WAITING_FOR_NODES,
                 "slots " + ownership.unassigned() + " have no known owner; they will be assigned when all "
                         + spec.pods() + " nodes answer, because one of these nodes may own them",
                 approval.stream().toList()));
@@ -227,7 +228,7 @@ public final class ShardsPlanner {
             steps.add(new Erase(keeper, erase.reason()));
         } else {
             problems.add(new Problem(
-                    "DataAtRisk",
+                    Degraded.DATA_AT_RISK,
                     keeper.pod() + " holds " + keeper.node().data().keys()
                             + " keys in unassigned slots. Assign these slots to it (CLUSTER ADDSLOTS, after"
                             + " CLUSTER FAILOVER TAKEOVER if it is a replica), or delete its pod and volume if you"
@@ -259,7 +260,7 @@ public final class ShardsPlanner {
         if (!node.node().roleLabel().equals(role)) {
             steps.add(new LabelRole(node.node(), role, "the node is the " + role + " of shard " + shard.number()));
         }
-        if (!node.shardLabel().equals(String.valueOf(shard.number()))) {
+        if (!node.placement().shardLabel().equals(String.valueOf(shard.number()))) {
             steps.add(new LabelShard(node, shard.number(), "the node holds slots " + shard.slots()));
         }
     }

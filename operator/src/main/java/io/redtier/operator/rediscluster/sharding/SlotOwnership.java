@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -148,7 +149,8 @@ public final class SlotOwnership {
     private static boolean hasLinkTo(ShardNode listener, ShardNode speaker) {
         return listener.knowsAddressOf(speaker)
                 && listener.entryOf(speaker.id())
-                        .filter(entry -> entry.connected() && !entry.failed())
+                        .filter(entry -> entry.liveness().connected()
+                                && !entry.liveness().failed())
                         .isPresent();
     }
 
@@ -185,11 +187,12 @@ public final class SlotOwnership {
     /** What the nodes say of ids that none of those who answer has, the most recent sign of life of each. */
     Map<String, ClusterNodesEntry> absent() {
         Map<String, ClusterNodesEntry> absent = new HashMap<>();
+        BinaryOperator<ClusterNodesEntry> mostRecent = (one, other) ->
+                one.liveness().silentMillis() <= other.liveness().silentMillis() ? one : other;
         up.stream()
                 .flatMap(node -> node.entries().stream())
                 .filter(entry -> !byId.containsKey(entry.id()))
-                .forEach(entry -> absent.merge(
-                        entry.id(), entry, (one, other) -> one.silentMillis() <= other.silentMillis() ? one : other));
+                .forEach(entry -> absent.merge(entry.id(), entry, mostRecent));
         return absent;
     }
 

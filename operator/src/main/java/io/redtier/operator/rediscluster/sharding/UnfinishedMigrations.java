@@ -96,8 +96,8 @@ final class UnfinishedMigrations {
     }
 
     private static boolean canMove(ShardNode owner, ShardNode target) {
-        return owner.stateOk()
-                && target.stateOk()
+        return owner.vitals().stateOk()
+                && target.vitals().stateOk()
                 && owner.knowsAddressOf(target)
                 && target.knowsAddressOf(owner)
                 && target.canOverrideEpochOf(owner);

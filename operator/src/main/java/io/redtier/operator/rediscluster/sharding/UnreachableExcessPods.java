@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import java.util.List;
@@ -33,7 +34,7 @@ record UnreachableExcessPods(ShardsView view, ShardsSpec spec) {
         return pods.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        "WaitingForNodes",
+                        Degraded.WAITING_FOR_NODES,
                         "scale-in is blocked until these excess pods report what data they hold: " + pods
                                 + ". Until then, no excess pod is removed or switched over. Check why they are not"
                                 + " running (kubectl describe pod)",

@@ -1,16 +1,22 @@
 package io.redtier.operator.rediscluster.sizing;
 
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.FeatureConditions.MemoryAtRisk;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.admission.Amounts;
+import io.redtier.operator.connection.PodOwnership;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
-import io.redtier.operator.status.StatusCondition;
+import jakarta.inject.Singleton;
 import java.math.BigDecimal;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -21,19 +27,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The condition MemoryAtRisk, which exists only while a container has too little memory. Pure. */
-public final class MemoryCondition {
-
-    public static final String TYPE = "MemoryAtRisk";
-    public static final String LOWERED = "MaxMemoryLowered";
-
-    private static final String KILLED = "OOMKilled";
-    private static final String LOW_HEADROOM = "LowHeadroom";
-
-    public static final List<String> REASONS = List.of(LOWERED, KILLED, LOW_HEADROOM);
+@Singleton
+public final class MemoryCondition implements ConditionSource {
 
     private static final Duration KILL_REPORTED_FOR = Duration.ofDays(1);
 
-    private MemoryCondition() {}
+    private final Clock clock;
+
+    MemoryCondition(Clock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+        List<StatefulSet> owned = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
+        return of(cluster, PodOwnership.pods(owned, context.getSecondaryResources(Pod.class)), clock.instant());
+    }
 
     /** @param pods the Redis, sentinel and exporter pods */
     public static Optional<StatusCondition> of(RedisCluster cluster, Collection<Pod> pods, Instant now) {
@@ -59,9 +68,7 @@ public final class MemoryCondition {
     private static Optional<StatusCondition> lowered(RedisCluster cluster, long limit) {
         return NodeMemoryLimit.of(cluster)
                 .filter(maxMemory -> maxMemory >= limit)
-                .map(maxMemory -> isTrue(
-                        TYPE,
-                        LOWERED,
+                .map(maxMemory -> MemoryAtRisk.MAX_MEMORY_LOWERED.with(
                         "maxMemory " + size(maxMemory) + " is not in effect: a LimitRange or ResourceQuota left Redis"
                                 + " a memory limit of " + size(limit) + ". " + remedy(cluster, maxMemory)));
     }
@@ -70,9 +77,7 @@ public final class MemoryCondition {
         MemoryAdvice advice = MemoryAdvice.of(cluster);
         return NodeMemoryLimit.of(cluster)
                 .filter(maxMemory -> !advice.isSafe(maxMemory, limit))
-                .map(maxMemory -> isTrue(
-                        TYPE,
-                        LOW_HEADROOM,
+                .map(maxMemory -> MemoryAtRisk.LOW_HEADROOM.with(
                         "maxmemory is over " + advice.highest() + "% of the memory limit " + size(limit)
                                 + ", so Redis may be OOM-killed under heavy writes. " + remedy(cluster, maxMemory)));
     }
@@ -91,11 +96,8 @@ public final class MemoryCondition {
                 .flatMap(pod -> pod.getStatus().getContainerStatuses().stream()
                         .filter(container -> wasKilled(container, now))
                         .flatMap(container -> remedyAfterKill(cluster, container.getName()).stream()
-                                .map(remedy -> isTrue(
-                                        TYPE,
-                                        KILLED,
-                                        "Container " + container.getName() + " of pod "
-                                                + pod.getMetadata().getName() + " was OOM-killed. " + remedy))))
+                                .map(remedy -> MemoryAtRisk.OOM_KILLED.with("Container " + container.getName()
+                                        + " of pod " + pod.getMetadata().getName() + " was OOM-killed. " + remedy))))
                 .findFirst();
     }
 
@@ -103,7 +105,7 @@ public final class MemoryCondition {
         return Stream.of(container.getState(), container.getLastState())
                 .filter(Objects::nonNull)
                 .map(ContainerState::getTerminated)
-                .filter(end -> end != null && KILLED.equals(end.getReason()))
+                .filter(end -> end != null && "OOMKilled".equals(end.getReason()))
                 .anyMatch(end -> end.getFinishedAt() == null
                         || Instant.parse(end.getFinishedAt())
                                 .plus(KILL_REPORTED_FOR)

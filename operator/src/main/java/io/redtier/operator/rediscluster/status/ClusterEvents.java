@@ -1,6 +1,14 @@
 package io.redtier.operator.rediscluster.status;
 
+import static java.util.Map.entry;
+
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.ConditionCatalog;
+import io.redtier.crds.conditions.EventReason;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.FeatureConditions.AutoscalingActive;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.AutoscalingStatus;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -8,42 +16,18 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourcePhase;
-import io.redtier.operator.acl.PasswordConsent;
-import io.redtier.operator.admission.PodAdmission;
-import io.redtier.operator.backup.BackupSchedule;
-import io.redtier.operator.backup.RestoreReconciler;
-import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
-import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
-import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SetConfig;
-import io.redtier.operator.rediscluster.exporter.ExporterCondition;
-import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
-import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterPods;
-import io.redtier.operator.rediscluster.observation.BlockingErrors;
-import io.redtier.operator.rediscluster.observation.VolumeReplacement;
-import io.redtier.operator.rediscluster.placement.NodeSpread;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.plan.Step.Promote;
 import io.redtier.operator.rediscluster.plan.Step.Reset;
 import io.redtier.operator.rediscluster.plan.Switchover;
-import io.redtier.operator.rediscluster.plan.WriteRejection;
-import io.redtier.operator.rediscluster.resources.NetworkIsolation;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
-import io.redtier.operator.rediscluster.rollout.SoleCopies;
-import io.redtier.operator.rediscluster.sharding.Resharding;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
-import io.redtier.operator.rediscluster.sizing.MemoryCondition;
-import io.redtier.operator.rediscluster.storage.VolumeExpansion;
-import io.redtier.operator.rediscluster.tls.CertificateCondition;
-import io.redtier.operator.rediscluster.tls.Certificates;
-import io.redtier.operator.rediscluster.users.UserReport;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.DoubtfulValues;
 import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.usage.Budgets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +42,25 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class ClusterEvents {
 
-    /** What the reason "Refused" of a condition is called where the condition's type does not stand beside it. */
-    private static final Map<String, String> REFUSED = Map.of(
-            ClusterConditions.CONFIGURATION_APPLIED, "ConfigurationRefused", UserReport.USERS_APPLIED, "UserRefused");
+    /** The steps that cause an Event. Replicas and slot migrations cause one when they show in the status. */
+    private static final Map<Class<? extends Step>, EventReason> STEPS = Map.ofEntries(
+            entry(Promote.class, ClusterEvent.PRIMARY_ELECTED),
+            entry(ShardStep.Takeover.class, ClusterEvent.PRIMARY_ELECTED),
+            entry(Monitor.class, ClusterEvent.SENTINEL_CONFIGURED),
+            entry(Reset.class, ClusterEvent.SENTINEL_RESET),
+            entry(Lower.class, ClusterEvent.FAILOVER_STARTED),
+            entry(ShardStep.Handover.class, ClusterEvent.FAILOVER_STARTED),
+            entry(ShardStep.Election.class, ClusterEvent.FAILOVER_STARTED),
+            entry(Restart.class, ClusterEvent.POD_RESTARTED),
+            entry(ShardStep.ReplacePod.class, ClusterEvent.POD_RESTARTED),
+            entry(Switchover.class, ClusterEvent.PLANNED_FAILOVER),
+            entry(ShardStep.Meet.class, ClusterEvent.NODE_INTRODUCED),
+            entry(ShardStep.MeetAll.class, ClusterEvent.NODE_INTRODUCED),
+            entry(ShardStep.AddSlots.class, ClusterEvent.SLOTS_ASSIGNED),
+            entry(ShardStep.Forget.class, ClusterEvent.NODE_FORGOTTEN),
+            entry(ShardStep.Erase.class, ClusterEvent.NODE_ERASED),
+            entry(ShardStep.Release.class, ClusterEvent.REPLICA_RELEASED),
+            entry(ShardStep.Settle.class, ClusterEvent.SLOTS_SETTLED));
 
     private final EventRecorder recorder;
 
@@ -69,17 +69,15 @@ public class ClusterEvents {
     }
 
     /** One Event to write. Immutable. */
-    record NewEvent(boolean warning, String reason, String message) {}
+    record NewEvent(EventReason reason, String message) {}
 
     /** Writes the Events of a change from the present status of {@code cluster} to {@code now}. */
     void record(RedisCluster cluster, RedisClusterStatus now, List<Step> done) {
         for (NewEvent event : between(cluster.getStatus(), now, done)) {
-            if (event.warning()) {
-                recorder.warning(cluster, event.reason(), event.message());
-            } else if (event.reason().equals("PrimaryChanged")) {
+            if (event.reason().equals(ClusterEvent.PRIMARY_CHANGED)) {
                 recorder.transition(cluster, event.reason(), event.message());
             } else {
-                recorder.normal(cluster, event.reason(), event.message());
+                recorder.record(cluster, event.reason(), event.message());
             }
         }
     }
@@ -89,110 +87,26 @@ public class ClusterEvents {
         RedisClusterStatus before = Optional.ofNullable(status).orElseGet(RedisClusterStatus::new);
         List<NewEvent> all = new ArrayList<>();
         for (Step step : done) {
-            if (step instanceof Promote) {
-                all.add(normal("PrimaryElected", step.describe() + ": " + step.reason()));
-            } else if (step instanceof Monitor) {
-                all.add(normal("SentinelConfigured", step.describe() + ": " + step.reason()));
-            } else if (step instanceof Reset) {
-                all.add(normal("SentinelReset", step.describe() + ": " + step.reason()));
-            } else if (step instanceof Lower) {
-                all.add(normal("FailoverStarted", step.describe() + ": " + step.reason()));
-            } else if (step instanceof Restart) {
-                all.add(normal("PodRestarted", step.describe() + ": " + step.reason()));
-            } else if (step instanceof Switchover) {
-                all.add(normal("PlannedFailover", step.describe() + ": " + step.reason()));
-            } else if (step instanceof ShardStep shardStep) {
-                ShardedEvents.of(shardStep).ifPresent(all::add);
-            }
+            Optional.ofNullable(STEPS.get(step.getClass()))
+                    .ifPresent(reason -> all.add(new NewEvent(reason, step.describe() + ": " + step.reason())));
         }
         all.addAll(directives(done));
-        all.addAll(SourceEvents.between(before, now));
+
         if (now.getSlotsAssigned() == null) {
             primary(before, now, all);
         } else {
             all.addAll(ShardedEvents.between(before, now));
         }
         replicas(before, now, all);
-        condition(
-                before,
-                now,
-                ClusterConditions.CONFIGURATION_APPLIED,
-                List.of(
-                        "Refused",
-                        "SecretMissing",
-                        "PasswordRefused",
-                        Certificates.REFUSED,
-                        PasswordConsent.MISSING,
-                        BlockingErrors.APPLY_REFUSED,
-                        BlockingErrors.NAME_TAKEN,
-                        ClusterConditions.ROLLOUT_FAILED,
-                        ClusterConditions.PODS_FAILING,
-                        PodAdmission.REJECTED,
-                        SoleCopies.REASON,
-                        VolumeExpansion.REFUSED),
-                all);
-        condition(
-                before,
-                now,
-                VolumeReplacement.CONDITION,
-                List.of(VolumeReplacement.LAST_COPY, VolumeReplacement.REPLACING),
-                all);
-        condition(before, now, DoubtfulValues.TYPE, List.of(DoubtfulValues.REASON), all);
-        condition(
-                before,
-                now,
-                UserReport.USERS_APPLIED,
-                List.of("Refused", "SecretMissing", "PasswordRefused", PasswordConsent.MISSING),
-                all);
-        condition(before, now, PasswordConsent.TYPE, List.of(PasswordConsent.MISSING), all);
-        condition(before, now, NetworkIsolation.TYPE, List.of(NetworkIsolation.OPEN), all);
-        condition(before, now, CertificateCondition.TYPE, List.of(CertificateCondition.EXPIRING), all);
-        condition(
-                before,
-                now,
-                ExporterCondition.TYPE,
-                List.of(ExporterCondition.FAILING, ExporterCondition.UNMONITORED, PodAdmission.REJECTED),
-                all);
-        condition(before, now, ExternalAccessCondition.TYPE, List.of(PodAdmission.REJECTED), all);
-        condition(before, now, MemoryCondition.TYPE, MemoryCondition.REASONS, all);
-        condition(before, now, Budgets.EXCEEDED, List.of(Budgets.REASON), all);
-        condition(before, now, BackupSchedule.CONDITION, BackupSchedule.PROBLEMS, all);
-        condition(before, now, RestoreReconciler.TYPE, RestoreReconciler.PROBLEMS, all);
-        condition(before, now, NodeSpread.TYPE, List.of(NodeSpread.ONE_NODE, NodeSpread.MAJORITY), all);
-        condition(before, now, BindingRights.TYPE, List.of(BindingRights.UNRESTRICTED), all);
-        condition(before, now, MaintenanceStep.CONDITION, List.of(MaintenanceStep.INVALID), all);
-        condition(before, now, AutoscalingStep.CONDITION, List.of(AutoscalingStep.CONFLICT), all);
         scaled(before, now, all);
-        condition(
-                before,
-                now,
-                MinorUpgradeStep.CONDITION,
-                List.of(MinorUpgradeStep.TAKEN_BACK, MinorUpgradeStep.CATALOGUE_INVALID),
-                all);
-        newReason(before, now, MaintenanceStep.CONDITION, List.of(MaintenanceStep.WAITING))
-                .ifPresent(waits -> all.add(normal(MaintenanceStep.CONDITION, waits.getMessage())));
-        condition(
-                before,
-                now,
-                ClusterConditions.DEGRADED,
-                List.of(
-                        "AmbiguousPrimary",
-                        "DataAtRisk",
-                        "SentinelsDisagree",
-                        "StepFailed",
-                        "WaitingForNodes",
-                        "WaitingForFailover",
-                        "TwoHistories",
-                        "DuplicateNodeId",
-                        "ForeignNode",
-                        Resharding.REFUSED,
-                        Resharding.BLOCKED,
-                        "MaxClientsReached",
-                        "DiskWritesFailing",
-                        "MemoryFull",
-                        WriteRejection.TOO_FEW_REPLICAS,
-                        "RedundancyLost"),
-                all);
+        for (Condition condition : Conditions.withNewReason(before.getConditions(), now.getConditions())) {
+            ConditionCatalog.REDIS_CLUSTER
+                    .reason(condition.getType(), condition.getReason())
+                    // Ready only repeats the problem of another condition.
+                    .filter(reason -> !condition.getType().equals(Ready.TYPE.name()))
+                    .flatMap(Reason::event)
+                    .ifPresent(reason -> all.add(new NewEvent(reason, condition.getMessage())));
+        }
         return all;
     }
 
@@ -208,7 +122,8 @@ public class ClusterEvents {
             }
         }
         return pods.entrySet().stream()
-                .map(entry -> normal("ConfigurationSet", "on " + entry.getValue() + ": " + entry.getKey()))
+                .map(entry ->
+                        new NewEvent(ClusterEvent.CONFIGURATION_SET, "on " + entry.getValue() + ": " + entry.getKey()))
                 .toList();
     }
 
@@ -216,12 +131,13 @@ public class ClusterEvents {
         String was = ClusterPods.lastPrimary(before).orElse(null);
         String is = now.getCurrentPrimary();
         if (is != null && was == null) {
-            all.add(normal("FormedCluster", is + " is the first primary"));
+            all.add(new NewEvent(ClusterEvent.FORMED_CLUSTER, is + " is the first primary"));
         } else if (is != null && !is.equals(was)) {
-            all.add(normal("PrimaryChanged", "the primary changed from " + was + " to " + is));
+            all.add(new NewEvent(ClusterEvent.PRIMARY_CHANGED, "the primary changed from " + was + " to " + is));
         }
         if (now.getPhase() == Phase.Ready && before.getPhase() != Phase.Ready) {
-            all.add(normal("Ready", is + " accepts writes, " + now.getReadyReplicas() + " replicas are in sync"));
+            all.add(new NewEvent(
+                    ClusterEvent.READY, is + " accepts writes, " + now.getReadyReplicas() + " replicas are in sync"));
         }
     }
 
@@ -230,8 +146,10 @@ public class ClusterEvents {
         AutoscalingStatus is = Optional.ofNullable(now.getAutoscaling()).orElseGet(AutoscalingStatus::new);
         boolean out = !Objects.equals(was.getScaledOutAt(), is.getScaledOutAt());
         if (out || !Objects.equals(was.getScaledInAt(), is.getScaledInAt())) {
-            Conditions.find(now.getConditions(), AutoscalingStep.CONDITION)
-                    .ifPresent(why -> all.add(normal(out ? "ScaledOut" : "ScaledIn", why.getMessage())));
+            AutoscalingActive.TYPE
+                    .findIn(now.getConditions())
+                    .ifPresent(why -> all.add(
+                            new NewEvent(out ? ClusterEvent.SCALED_OUT : ClusterEvent.SCALED_IN, why.getMessage())));
         }
     }
 
@@ -244,7 +162,8 @@ public class ClusterEvents {
                     .filter(ClusterEvents::isReplicaInSync)
                     .isPresent();
             if (isReplicaInSync(node) && !wasInSync) {
-                all.add(normal("ReplicaAttached", node.getPod() + " is in sync with " + primaryOf(node, now)));
+                all.add(new NewEvent(
+                        ClusterEvent.REPLICA_ATTACHED, node.getPod() + " is in sync with " + primaryOf(node, now)));
             }
         }
     }
@@ -258,28 +177,5 @@ public class ClusterEvents {
 
     private static boolean isReplicaInSync(NodeStatus node) {
         return node.getRole() == NodeRole.Replica && node.getLagBytes() != null;
-    }
-
-    private static void condition(
-            RedisClusterStatus before, RedisClusterStatus now, String type, List<String> reasons, List<NewEvent> all) {
-        newReason(before, now, type, reasons)
-                .ifPresent(condition -> all.add(new NewEvent(
-                        true,
-                        condition.getReason().equals("Refused") ? REFUSED.get(type) : condition.getReason(),
-                        condition.getMessage())));
-    }
-
-    /** The condition, if it has one of these reasons and had another one before. */
-    private static Optional<Condition> newReason(
-            RedisClusterStatus before, RedisClusterStatus now, String type, List<String> reasons) {
-        return Conditions.find(now.getConditions(), type)
-                .filter(condition -> reasons.contains(condition.getReason()))
-                .filter(condition -> Conditions.find(before.getConditions(), type)
-                        .filter(earlier -> condition.getReason().equals(earlier.getReason()))
-                        .isEmpty());
-    }
-
-    static NewEvent normal(String reason, String message) {
-        return new NewEvent(false, reason, message);
     }
 }

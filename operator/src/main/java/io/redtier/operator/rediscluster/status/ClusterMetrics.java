@@ -115,7 +115,7 @@ public class ClusterMetrics {
                                 .register(registry)));
     }
 
-    private static Tags tags(RedisCluster cluster) {
+    static Tags tags(RedisCluster cluster) {
         return Tags.of(
                 "namespace", cluster.getMetadata().getNamespace(),
                 "name", cluster.getMetadata().getName());

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.status;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -41,7 +42,7 @@ public class DiscardReport {
         discards(cluster).increment(now.discards().size());
         writes(cluster).increment((double)
                 now.discards().stream().mapToLong(Discard::changes).sum());
-        now.discards().forEach(discard -> recorder.warning(cluster, "WritesDiscarded", discard.message()));
+        now.discards().forEach(discard -> recorder.record(cluster, ClusterEvent.WRITES_DISCARDED, discard.message()));
     }
 
     private static Set<String> reportedPrimaries(RedisCluster cluster) {

@@ -1,25 +1,12 @@
 package io.redtier.operator.rediscluster.status;
 
-import static io.redtier.operator.rediscluster.status.ClusterEvents.normal;
-
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.PlannedStep;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
-import io.redtier.operator.rediscluster.sharding.ShardStep;
-import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Election;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
-import io.redtier.operator.rediscluster.sharding.ShardStep.MeetAll;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Release;
-import io.redtier.operator.rediscluster.sharding.ShardStep.ReplacePod;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Settle;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.operator.rediscluster.status.ClusterEvents.NewEvent;
 import java.util.ArrayList;
@@ -37,51 +24,24 @@ final class ShardedEvents {
 
     private ShardedEvents() {}
 
-    /** The Event of a step that was carried out; a replica has one when it is in sync. */
-    static Optional<NewEvent> of(ShardStep step) {
-        String reason = null;
-        if (step instanceof Meet || step instanceof MeetAll) {
-            reason = "NodeIntroduced";
-        } else if (step instanceof ReplacePod) {
-            reason = "PodRestarted";
-        } else if (step instanceof AddSlots) {
-            reason = "SlotsAssigned";
-        } else if (step instanceof Takeover) {
-            reason = "PrimaryElected";
-        } else if (step instanceof Handover || step instanceof Election) {
-            reason = "FailoverStarted";
-        } else if (step instanceof Forget) {
-            reason = "NodeForgotten";
-        } else if (step instanceof Erase) {
-            reason = "NodeErased";
-        } else if (step instanceof Release) {
-            reason = "ReplicaReleased";
-        } else if (step instanceof Settle) {
-            reason = "SlotsSettled";
-        } else {
-            // A move is told of when all begin and when all are done; a label shows on the pod.
-            return Optional.empty();
-        }
-        return Optional.of(normal(reason, step.describe() + ": " + step.reason()));
-    }
-
     static List<NewEvent> between(RedisClusterStatus before, RedisClusterStatus now) {
         List<NewEvent> all = new ArrayList<>();
         if (ClusterConditions.isForming(before) && !ClusterConditions.isForming(now) && now.getSource() == null) {
-            all.add(normal(
-                    "FormedCluster",
+            all.add(new NewEvent(
+                    ClusterEvent.FORMED_CLUSTER,
                     pods(now, ShardedEvents::isOwner).size() + " primaries own all " + Slots.COUNT + " slots"));
         }
         List<String> replicas = pods(before, node -> node.getRole() == NodeRole.Replica);
         now.getNodes().stream()
                 .filter(ShardedEvents::isOwner)
                 .filter(node -> replicas.contains(node.getPod()))
-                .forEach(node -> all.add(normal(
-                        "PrimaryChanged", node.getPod() + " is the primary of slots " + node.getSlots() + " now")));
+                .forEach(node -> all.add(new NewEvent(
+                        ClusterEvent.PRIMARY_CHANGED,
+                        node.getPod() + " is the primary of slots " + node.getSlots() + " now")));
         moves(before, now).ifPresent(all::add);
         if (now.getPhase() == Phase.Ready && before.getPhase() != Phase.Ready) {
-            all.add(normal(
-                    "Ready",
+            all.add(new NewEvent(
+                    ClusterEvent.READY,
                     now.getPrimaries() + " primaries accept writes, each with " + now.getReadyReplicas()
                             + " replicas in sync"));
         }
@@ -94,12 +54,13 @@ final class ShardedEvents {
     private static Optional<NewEvent> moves(RedisClusterStatus before, RedisClusterStatus now) {
         List<Integer> sizes = sizes(now);
         if (!sizes(before).isEmpty() && !isEven(sizes(before)) && isEven(sizes)) {
-            return Optional.of(normal(
-                    "SlotsMoved",
+            return Optional.of(new NewEvent(
+                    ClusterEvent.SLOTS_MOVED,
                     sizes.size() + " primaries own " + Collections.min(sizes) + " slots or one more each"));
         }
         return moves(before).isEmpty() && !moves(now).isEmpty()
-                ? Optional.of(normal("SlotMigrationStarted", abbreviated(String.join(", ", moves(now)))))
+                ? Optional.of(
+                        new NewEvent(ClusterEvent.SLOT_MIGRATION_STARTED, abbreviated(String.join(", ", moves(now)))))
                 : Optional.empty();
     }
 

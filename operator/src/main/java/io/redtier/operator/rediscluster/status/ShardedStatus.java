@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.sharding.Shard;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
+import io.redtier.operator.rediscluster.upgrade.RunningServer;
 import java.util.Optional;
 
 /** Status fields that only mode Cluster has, or fills in another way. Pure. */
@@ -19,13 +20,12 @@ final class ShardedStatus {
 
     private ShardedStatus() {}
 
-    static void fill(RedisClusterStatus status, SlotOwnership ownership, ClusterState found) {
+    static void fill(
+            RedisClusterStatus status, RedisClusterStatus before, SlotOwnership ownership, ClusterState found) {
         status.setPrimaries(found.servingShards().size());
         status.setSlotsAssigned(ownership.served());
-        status.setVersion(ownership.shards().stream()
-                .map(shard -> shard.primary().node().data().version())
-                .findFirst()
-                .orElse(null));
+        RunningServer.report(
+                ownership.shards().stream().map(shard -> shard.primary().node()), before, status);
         status.setNodes(
                 found.nodes().stream().map(node -> node(node, ownership, found)).toList());
         status.setReplicas((int) ownership.shards().stream()

@@ -1,15 +1,15 @@
 package io.redtier.operator.rediscluster.status;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.crds.conditions.RedisClusterConditions.Progressing;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.observation.ClusterState;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,18 +24,15 @@ final class SourceConditions {
 
     static StatusCondition adapt(StatusCondition usual, RedisCluster cluster, ClusterState found, Instant now) {
         boolean readOnly = found.observation().isReadOnlyCopy();
-        if (readOnly && usual.type().equals(ClusterConditions.READY)) {
-            return isFalse(
-                    ClusterConditions.READY,
-                    "ReadOnly",
+        if (readOnly && usual.is(Ready.TYPE)) {
+            return Ready.READ_ONLY.with(
                     "the RedisCluster accepts no writes until it is promoted; see the condition Following");
         }
-        if (readOnly && usual.reason().equals("Settled") && phase(cluster).equals(Optional.of(SourcePhase.Copying))) {
-            return isTrue(ClusterConditions.PROGRESSING, "Copying", "the Redis nodes are copying the source");
+        if (readOnly && usual.is(Progressing.SETTLED) && phase(cluster).equals(Optional.of(SourcePhase.Copying))) {
+            return Progressing.COPYING.with("the Redis nodes are copying the source");
         }
-        if (usual.reason().equals("RedundancyLost")
-                && (readOnly ? !isDegraded(cluster, found) : isSettling(cluster, now))) {
-            return isFalse(ClusterConditions.DEGRADED, "AsExpected", "no redundancy has been lost unexpectedly");
+        if (usual.is(Degraded.REDUNDANCY_LOST) && (readOnly ? !isDegraded(cluster, found) : isSettling(cluster, now))) {
+            return Degraded.AS_EXPECTED.with("no redundancy has been lost unexpectedly");
         }
         return usual;
     }

@@ -8,7 +8,7 @@ import io.redtier.operator.rediscluster.memory.LastResults;
 import java.util.List;
 
 /** Finds the values of a spec that the schema no longer accepts. Pure. */
-record SpecWarnings(RedisClusterSpec spec) implements LastResults.Computation<List<String>> {
+public record SpecWarnings(RedisClusterSpec spec) implements LastResults.Computation<List<String>> {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -2,6 +2,9 @@ package io.redtier.operator.rediscluster.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
+import io.redtier.crds.conditions.SharedConditions.DoubtfulValues;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BindingStatus;
 import io.redtier.crds.rediscluster.EndpointsStatus;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -23,10 +26,10 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
+import io.redtier.operator.rediscluster.upgrade.RunningServer;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.DoubtfulValues;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.GitOpsConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +67,9 @@ final class StatusBuilder {
         conditions.replaceAll(condition -> SourceConditions.adapt(condition, cluster, found, now));
         conditions.addAll(more);
         ClusterConditions.volumesDurable(cluster, found).ifPresent(conditions::add);
-        DoubtfulValues.condition(doubts).ifPresent(conditions::add);
+        if (!doubts.isEmpty()) {
+            conditions.add(DoubtfulValues.CORRECT_THE_SPEC.with(String.join("; ", doubts)));
+        }
         EndOfSupport.condition(
                         found.nodes().stream()
                                 .filter(NodeView::isUp)
@@ -72,7 +77,7 @@ final class StatusBuilder {
                                 .toList(),
                         now)
                 .ifPresent(conditions::add);
-        ClusterProgress.condition(conditions).ifPresent(conditions::add);
+        GitOpsConditions.ofCluster(conditions).ifPresent(conditions::add);
         status.setConditions(Conditions.merge(before.getConditions(), conditions, generation, now));
         status.setDetails(Brief.details(conditions));
         Optional<NodeView> primary = found.primary();
@@ -85,10 +90,14 @@ final class StatusBuilder {
         status.setPrimaryEpoch(RecordedEpoch.next(cluster, found.plan()));
         status.setPlan(plan(Stream.concat(found.plan().steps().stream(), found.observation().later().stream())
                 .toList()));
-        if (found.observation().ownership().isPresent()) {
-            ShardedStatus.fill(status, found.observation().ownership().get(), found);
+        if (found.observation().topology().ownership().isPresent()) {
+            ShardedStatus.fill(
+                    status, before, found.observation().topology().ownership().get(), found);
         } else {
-            fill(status, found.observation().isReadOnlyCopy() ? found.plan().primary() : primary, found);
+            Optional<NodeView> leading =
+                    found.observation().isReadOnlyCopy() ? found.plan().primary() : primary;
+            RunningServer.report(leading.stream(), before, status);
+            fill(status, leading, found);
         }
         status.setLastFailoverRequest(
                 SwitchoverRequests.fulfilled(cluster, found, now).orElse(null));
@@ -101,14 +110,12 @@ final class StatusBuilder {
     /** The status that there is, but without a phase, and Ready is Unknown; empty unless that was true. */
     static Optional<RedisClusterStatus> outdated(RedisCluster cluster, String why, Instant now) {
         return Optional.ofNullable(cluster.getStatus())
-                .filter(StatusBuilder::isReady)
+                .filter(before -> Ready.TYPE.isTrueIn(before.getConditions()))
                 // Not Unknown: an earlier operator that takes over again could not read any RedisCluster.
                 .map(before -> notReady(
                         before,
                         null,
-                        StatusCondition.isUnknown(
-                                ClusterConditions.READY,
-                                "NotObserved",
+                        Ready.NOT_OBSERVED.with(
                                 "the operator has not checked the Redis nodes recently, so this status may be stale: "
                                         + why),
                         now));
@@ -117,15 +124,9 @@ final class StatusBuilder {
     /** The present status, but nobody takes writes; empty if it says so already. */
     static Optional<RedisClusterStatus> unavailable(RedisCluster cluster, ClusterState found, Instant now) {
         return Optional.ofNullable(cluster.getStatus())
-                .filter(before -> !found.takesWrites() && isReady(before))
+                .filter(before -> !found.takesWrites() && Ready.TYPE.isTrueIn(before.getConditions()))
                 .map(before ->
                         notReady(before, Phase.Unavailable, ClusterConditions.ready(cluster, found, before), now));
-    }
-
-    private static boolean isReady(RedisClusterStatus status) {
-        return Conditions.find(status.getConditions(), ClusterConditions.READY)
-                .filter(ready -> "True".equals(ready.getStatus()))
-                .isPresent();
     }
 
     private static RedisClusterStatus notReady(
@@ -135,13 +136,12 @@ final class StatusBuilder {
         Condition merged = Conditions.merge(before.getConditions(), List.of(ready), before.getObservedGeneration(), now)
                 .get(0);
         status.setConditions(before.getConditions().stream()
-                .map(condition -> condition.getType().equals(ClusterConditions.READY) ? merged : condition)
+                .map(condition -> condition.getType().equals(ready.type()) ? merged : condition)
                 .toList());
         return status;
     }
 
     private static void fill(RedisClusterStatus status, Optional<NodeView> primary, ClusterState found) {
-        status.setVersion(primary.map(node -> node.data().version()).orElse(null));
         status.setNodes(
                 found.nodes().stream().map(node -> node(node, primary, found)).toList());
         List<NodeView> replicas = primary.map(p -> found.nodes().stream()
@@ -171,8 +171,8 @@ final class StatusBuilder {
         if (!found.serves()) {
             return !forming ? Phase.Unavailable : found.primary().isPresent() ? Phase.Progressing : Phase.Pending;
         }
-        boolean resizing =
-                found.observation().resizing() && found.plan().problems().isEmpty();
+        boolean resizing = found.observation().health().resizing()
+                && found.plan().problems().isEmpty();
         return forming || resizing || found.rollingOut() ? Phase.Progressing : Phase.Degraded;
     }
 

@@ -3,10 +3,12 @@ package io.redtier.operator.rediscluster.status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redtier.crds.conditions.FeatureConditions.BackupHealthy;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.OperatorConfig;
-import io.redtier.operator.backup.BackupSchedule;
 import io.redtier.operator.leaderelection.LeaseName;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterPods;
@@ -15,7 +17,6 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
-import io.redtier.operator.status.StatusCondition;
 import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.usage.LatestUsage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -66,7 +67,7 @@ public class StatusReport {
      * from what the status says anyway, are not worth a write of their own. {@code cluster} has the new status
      * afterwards.
      */
-    public void announce(RedisCluster cluster, ClusterState found, StatusContext more, Context<RedisCluster> context) {
+    public void announce(RedisCluster cluster, ClusterState found, StatusDraft more, Context<RedisCluster> context) {
         boolean quick =
                 found.plan().steps().stream().allMatch(step -> step instanceof LabelRole || step instanceof LabelShard);
         RedisClusterStatus status = quick ? cluster.getStatus() : report(cluster, found, List.of(), more);
@@ -97,60 +98,42 @@ public class StatusReport {
 
     /** Reports the result, and returns the write of the status if it has changed. */
     public UpdateControl<RedisCluster> conclude(
-            RedisCluster cluster, ClusterState found, List<Step> done, StatusContext more) {
+            RedisCluster cluster, ClusterState found, List<Step> done, StatusDraft more) {
         RedisClusterStatus status = report(cluster, found, done, more);
         return status.equals(cluster.getStatus())
                 ? UpdateControl.noUpdate()
                 : UpdateControl.patchStatus(withStatusOnly(cluster, status));
     }
 
-    private RedisClusterStatus report(RedisCluster cluster, ClusterState found, List<Step> done, StatusContext more) {
+    private RedisClusterStatus report(RedisCluster cluster, ClusterState found, List<Step> done, StatusDraft more) {
         LatestUsage.Report used = usage.report(
                 cluster,
                 Budgets.of(cluster),
                 cluster.getStatus() == null ? null : cluster.getStatus().getUsage(),
                 clock.instant());
-        List<StatusCondition> conditions = Stream.concat(more.conditions().stream(), used.condition().stream())
+        List<StatusCondition> conditions = Stream.concat(more.conditions.stream(), used.condition().stream())
                 .toList();
-        RedisClusterStatus status = StatusBuilder.assemble(cluster, found, conditions, more.doubts(), clock.instant());
+        RedisClusterStatus status = StatusBuilder.assemble(cluster, found, conditions, more.doubts, clock.instant());
         status.setUsage(used.status());
         status.setOperatorLease(lease);
-        if (more.bound()) {
-            status.getBinding().setPasswordRotatedAt(more.passwordRotatedAt());
-        } else {
-            status.setBinding(null);
-        }
-        status.setUnlabelledPasswords(more.unlabelledPasswords().isEmpty() ? null : more.unlabelledPasswords());
-        more.move()
-                .ifPresent(step -> status.setPlan(Stream.concat(status.getPlan().stream(), Stream.of(step))
-                        .toList()));
-        status.setTls(more.tls());
-        status.getEndpoints().setExternal(more.external());
-        status.setLastBackup(more.lastBackup());
-        status.setBackupSchedule(more.backupSchedule());
-        status.setRestored(more.restored());
-        status.setSource(more.source());
-        status.setAutoscaling(more.autoscaling());
-        status.setUpdate(more.update());
-        status.setSizing(more.sizing());
+        more.edits.forEach(edit -> edit.accept(status));
         events.record(cluster, status, done);
         metrics.update(
                 cluster,
                 found.takesWrites() || Following.isFollowing(cluster),
                 status.getReadyReplicas(),
-                Optional.ofNullable(more.tls()).map(tls -> Instant.parse(tls.getNotAfter())));
+                Optional.ofNullable(status.getTls()).map(tls -> Instant.parse(tls.getNotAfter())));
         metrics.updateBackups(
                 cluster,
-                Optional.ofNullable(more.lastBackup()).map(last -> Instant.parse(last.getTime())),
-                more.conditions().stream()
-                        .noneMatch(condition -> condition.type().equals(BackupSchedule.CONDITION)
-                                && condition.truth() == StatusCondition.Truth.FALSE));
+                Optional.ofNullable(status.getLastBackup()).map(last -> Instant.parse(last.getTime())),
+                more.conditions.stream().noneMatch(one -> one.is(BackupHealthy.TYPE) && one.truth() == Truth.FALSE));
         if (ClusterPods.lastPrimary(cluster.getStatus())
                 .filter(was -> status.getCurrentPrimary() != null && !was.equals(status.getCurrentPrimary()))
                 .isPresent()) {
             metrics.primaryChanged(cluster);
         }
-        topology.updateFailover(cluster, found.observation().quorum().problem().isPresent());
+        topology.updateFailover(
+                cluster, found.observation().sentinels().quorum().problem().isPresent());
         topology.update(
                 cluster,
                 status,

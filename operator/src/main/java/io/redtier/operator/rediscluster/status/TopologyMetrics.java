@@ -40,7 +40,8 @@ public class TopologyMetrics {
      * @param terminating names of the pods that are being deleted
      */
     void update(RedisCluster cluster, RedisClusterStatus now, Set<String> terminating, Instant at) {
-        Meters of = meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)));
+        Meters of = meters.computeIfAbsent(
+                ResourceID.fromResource(cluster), id -> new Meters(registry, ClusterMetrics.tags(cluster)));
         of.uncovered.set(uncoveredSlots(now));
         int successors = of.unplanned.count(cluster.getStatus(), now, terminating, at);
         of.source.update(now);
@@ -54,7 +55,8 @@ public class TopologyMetrics {
 
     /** Records whether the sentinels are unable to replace the primary. */
     void updateFailover(RedisCluster cluster, boolean unavailable) {
-        meters.computeIfAbsent(ResourceID.fromResource(cluster), id -> new Meters(registry, tags(cluster)))
+        meters.computeIfAbsent(
+                        ResourceID.fromResource(cluster), id -> new Meters(registry, ClusterMetrics.tags(cluster)))
                 .noFailover
                 .set(unavailable ? 1 : 0);
     }
@@ -73,12 +75,6 @@ public class TopologyMetrics {
         if (gone != null) {
             gone.remove(registry);
         }
-    }
-
-    private static Tags tags(RedisCluster cluster) {
-        return Tags.of(
-                "namespace", cluster.getMetadata().getNamespace(),
-                "name", cluster.getMetadata().getName());
     }
 
     /** Those of one RedisCluster. */

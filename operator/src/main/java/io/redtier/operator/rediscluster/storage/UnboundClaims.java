@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -25,9 +26,6 @@ import java.util.stream.Collectors;
  * RedisCluster of the same name has left. One with a volume is never touched. Stateless.
  */
 public final class UnboundClaims {
-
-    static final String REPLACED = "ReplacingClaims";
-    static final String KEPT = "ClaimsNotReplaced";
 
     private UnboundClaims() {}
 
@@ -85,14 +83,15 @@ public final class UnboundClaims {
             remove(cluster, outdated, context);
         } catch (KubernetesClientException e) {
             return Optional.of(new BlockingError(
-                    KEPT,
+                    ConfigurationApplied.CLAIMS_NOT_REPLACED,
                     "unbound PersistentVolumeClaims could not be replaced, and the operator will retry: "
                             + ServerRefusal.advice(e)
                             + ". To delete them manually: kubectl delete pvc -n "
                             + cluster.getMetadata().getNamespace() + " " + names.replace(",", "")));
         }
         return Optional.of(new BlockingError(
-                REPLACED, "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
+                ConfigurationApplied.REPLACING_CLAIMS,
+                "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
     }
 
     private static void remove(RedisCluster cluster, Outdated outdated, Context<RedisCluster> context) {

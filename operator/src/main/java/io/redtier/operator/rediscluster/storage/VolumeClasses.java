@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.storage;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -18,9 +19,6 @@ import java.util.stream.Collectors;
  * spec names. Pure.
  */
 public final class VolumeClasses {
-
-    public static final String OTHER_CLASS = "VolumesOfAnotherClass";
-    static final String MISSING = "VolumesMissing";
 
     /** A volume is made in less, where there is one to be had. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -52,7 +50,7 @@ public final class VolumeClasses {
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
-                        OTHER_CLASS,
+                        ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS,
                         "retained volumes keep their StorageClass, although the spec requests StorageClass " + wanted
                                 + ": "
                                 + names(others) + ". " + replacement(cluster)));
@@ -84,7 +82,7 @@ public final class VolumeClasses {
                 .sorted()
                 .collect(Collectors.joining());
         return new BlockingError(
-                MISSING,
+                ConfigurationApplied.VOLUMES_MISSING,
                 "no volume is bound to " + names(empty) + ". kubectl describe pvc" + namespace + claims
                         + " shows why. If the StorageClass is wrong, correct "
                         + "spec.persistence.storageClassName: unbound claims are recreated");

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
@@ -37,9 +38,6 @@ import java.util.stream.Collectors;
  * request. Thread-safe.
  */
 public final class VolumeExpansion {
-
-    public static final String REFUSED = "VolumesNotResized";
-    static final String UNDER_WAY = "ResizingVolumes";
 
     /** A StorageClass that is allowed to grow meanwhile is noticed after so long at the latest. */
     static final Duration PAUSE = Duration.ofMinutes(5);
@@ -158,7 +156,7 @@ public final class VolumeExpansion {
 
     private static BlockingError refused(List<String> refusals, Quantity wanted) {
         return new BlockingError(
-                REFUSED,
+                ConfigurationApplied.VOLUMES_NOT_RESIZED,
                 "the volumes are unchanged, because the API server rejected their expansion to " + wanted + ": "
                         + String.join("; ", refusals)
                         + ". Set allowVolumeExpansion: true in their StorageClass if its driver supports it, or "
@@ -177,7 +175,7 @@ public final class VolumeExpansion {
         return small.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
-                        UNDER_WAY,
+                        ConfigurationApplied.RESIZING_VOLUMES,
                         "the volumes are being expanded to " + wanted + ": " + small
                                 + ". If this persists, run kubectl describe pvc, and restart the "
                                 + "pod if a file system resize is pending"));

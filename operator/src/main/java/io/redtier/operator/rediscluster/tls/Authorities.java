@@ -1,11 +1,10 @@
 package io.redtier.operator.rediscluster.tls;
 
-import java.nio.charset.StandardCharsets;
+import io.redtier.operator.SecretData;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -108,13 +107,11 @@ record Authorities(
     }
 
     static Optional<String> text(Map<String, String> data, String entry) {
-        return Optional.ofNullable(data)
-                .map(all -> all.get(entry))
-                .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
+        return Optional.ofNullable(data).map(all -> all.get(entry)).map(SecretData::decode);
     }
 
     static void put(Map<String, String> data, String entry, String value) {
-        data.put(entry, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        data.put(entry, SecretData.encode(value));
     }
 
     @Override

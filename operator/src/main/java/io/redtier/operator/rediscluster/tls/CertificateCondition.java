@@ -1,11 +1,9 @@
 package io.redtier.operator.rediscluster.tls;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
+import io.redtier.crds.conditions.FeatureConditions.CertificatesValid;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsSpec;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,9 +11,6 @@ import java.util.Optional;
 
 /** Condition CertificatesValid: whether clients can verify the nodes, and will be able to for a while. Pure. */
 public final class CertificateCondition {
-
-    public static final String TYPE = "CertificatesValid";
-    public static final String EXPIRING = "Expiring";
 
     /** One that the operator makes is renewed long before. */
     private static final Duration WARNING = Duration.ofDays(14);
@@ -30,32 +25,24 @@ public final class CertificateCondition {
             RedisCluster cluster, TlsFiles files, List<String> outdated, List<String> distrusting, Instant now) {
         Optional<String> problem = files.problem(now);
         if (problem.isPresent()) {
-            return isFalse(TYPE, "Invalid", problem.get());
+            return CertificatesValid.INVALID.with(problem.get());
         }
         Instant end = files.notAfter();
         if (end.minus(WARNING).isBefore(now)) {
-            return isFalse(
-                    TYPE,
-                    EXPIRING,
-                    "the certificate " + (end.isBefore(now) ? "expired" : "expires") + " at " + end + "; "
-                            + remedy(cluster.getSpec().getTls()));
+            return CertificatesValid.EXPIRING.with("the certificate " + (end.isBefore(now) ? "expired" : "expires")
+                    + " at " + end + "; " + remedy(cluster.getSpec().getTls()));
         }
         if (files.awaitsTrust()) {
-            return isFalse(
-                    TYPE,
-                    "ChangingCa",
+            return CertificatesValid.CHANGING_CA.with(
                     "the current certificates stay in use until the new CA is trusted by "
                             + (distrusting.isEmpty()
                                     ? "the clients, which receive it in their binding"
                                     : String.join(", ", distrusting)));
         }
         return outdated.isEmpty()
-                ? isTrue(TYPE, "Valid", "the certificate is valid until " + end)
-                : isFalse(
-                        TYPE,
-                        "Renewing",
-                        "a renewed certificate is being distributed to " + String.join(", ", outdated)
-                                + "; pods receive it within two minutes");
+                ? CertificatesValid.VALID.with("the certificate is valid until " + end)
+                : CertificatesValid.RENEWING.with("a renewed certificate is being distributed to "
+                        + String.join(", ", outdated) + "; pods receive it within two minutes");
     }
 
     private static String remedy(TlsSpec tls) {

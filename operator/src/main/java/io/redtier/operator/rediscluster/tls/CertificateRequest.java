@@ -3,18 +3,17 @@ package io.redtier.operator.rediscluster.tls;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.rediscluster.CertManagerSpec;
 import io.redtier.crds.rediscluster.CertificateKeyType;
 import io.redtier.crds.rediscluster.IssuerRef;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.OwnerReferences;
 import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** What cert-manager is asked for: its object Certificate. Pure. */
@@ -38,15 +37,12 @@ final class CertificateRequest {
     /**
      * The request.
      *
-     * @param names hosts and addresses; those that only resolvers of one namespace know are left out
-     * @param external the one of them by which clients outside Kubernetes get in
+     * @param names hosts and addresses
      */
-    static GenericKubernetesResource of(RedisCluster cluster, Collection<String> names, Optional<String> external) {
+    static GenericKubernetesResource of(RedisCluster cluster, Collection<String> names) {
         CertManagerSpec wanted = cluster.getSpec().getTls().getCertManager();
         IssuerRef issuer = wanted.getIssuerRef();
         List<String> hosts = names.stream()
-                .filter(name ->
-                        name.endsWith(".svc") || external.filter(name::equals).isPresent())
                 .filter(name -> !CertificateIssuer.isAddress(name))
                 .toList();
         List<String> addresses =
@@ -79,12 +75,7 @@ final class CertificateRequest {
                         .withName(name(cluster))
                         .withNamespace(cluster.getMetadata().getNamespace())
                         .withLabels(Labels.of(cluster.getMetadata().getName(), Labels.REDIS))
-                        .withOwnerReferences(new OwnerReferenceBuilder()
-                                .withApiVersion(cluster.getApiVersion())
-                                .withKind(cluster.getKind())
-                                .withName(cluster.getMetadata().getName())
-                                .withUid(cluster.getMetadata().getUid())
-                                .build())
+                        .withOwnerReferences(OwnerReferences.to(cluster))
                         .build()))
                 .addToAdditionalProperties("spec", spec)
                 .build();

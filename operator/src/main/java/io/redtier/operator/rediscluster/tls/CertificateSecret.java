@@ -43,7 +43,10 @@ final class CertificateSecret {
                         .isEmpty())
                 .toList();
         if (!missing.isEmpty()) {
-            return Optional.of("the Secret " + name + " has no " + String.join(" and no ", missing) + "; add it");
+            return Optional.of("the Secret " + name + " has no " + String.join(" and no ", missing)
+                    + (requested && missing.equals(List.of("ca.crt"))
+                            ? "; store the issuer's root CA in another Secret, and set spec.tls.certManager.caSecretRef"
+                            : "; add it"));
         }
         KeyedCertificate given = Authorities.keyed(secret.getData(), "tls").orElseThrow();
         String trusted = Authorities.text(secret.getData(), "ca.crt").orElseThrow();

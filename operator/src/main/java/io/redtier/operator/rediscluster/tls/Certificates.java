@@ -5,11 +5,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.network.ClusterDomain;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -26,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,15 +41,14 @@ public class Certificates {
     /** On a RedisCluster: any text that was not there before makes the operator replace the authority. */
     public static final String RENEW_AUTHORITY = "redtier.io/renew-authority";
 
-    /** Reason of a condition: a given certificate is of no use. */
-    public static final String REFUSED = "CertificateRefused";
-
     private static final String FILES = "redtier.tls-files";
     private static final String CLIENTS = "redtier.tls-clients";
 
     private final ReferencedSecrets secrets;
     private final Clock clock;
     private final Duration notice;
+    private final CertManagerCleanup cleanup;
+    private final ClusterDomain domain;
     /** What was made last, by the UID of the RedisCluster: its Secrets may not be seen yet. */
     private final Slot<TlsFiles> made;
     /** What cert-manager was asked for last, by the same. */
@@ -59,9 +61,11 @@ public class Certificates {
         this.observed = memory.slot();
         this.requested = memory.slot();
         this.made = memory.slot();
+        this.cleanup = new CertManagerCleanup(memory, secrets, clock);
         this.secrets = secrets;
         this.clock = clock;
         this.notice = config.rediscluster().fileRefresh();
+        this.domain = ClusterDomain.of(config.clusterDomain());
     }
 
     /**
@@ -74,6 +78,13 @@ public class Certificates {
         Optional<TlsFiles> before = present(cluster, context);
         Optional<TlsSpec> spec =
                 Optional.ofNullable(cluster.getSpec().getTls()).filter(tls -> ClusterSpec.wantsTls(cluster));
+        if (acts) {
+            boolean wasRequested = requested.get(cluster.getMetadata().getUid()) != null;
+            cleanup.apply(cluster, before.isPresent() || wasRequested, context.getClient());
+        }
+        if (spec.map(TlsSpec::getCertManager).isEmpty()) {
+            requested.remove(cluster.getMetadata().getUid());
+        }
         if (spec.isEmpty()) {
             // Turning TLS off may wait for the maintenance window, and certificates are renewed until then.
             keep(
@@ -86,7 +97,7 @@ public class Certificates {
             return Optional.empty();
         }
         if (spec.get().getCertManager() != null) {
-            return (acts ? request(cluster, context) : Optional.<String>empty())
+            return (acts ? request(cluster, before, context) : Optional.<String>empty())
                     .map(problem -> refuse(cluster, before, "spec.tls.certManager: " + problem, context))
                     .or(() ->
                             given(cluster, "spec.tls.certManager", CertificateRequest.name(cluster), before, context));
@@ -124,9 +135,17 @@ public class Certificates {
      *
      * @return why that is not possible; empty when it is
      */
-    private Optional<String> request(RedisCluster cluster, Context<RedisCluster> context) {
+    private Optional<String> request(RedisCluster cluster, Optional<TlsFiles> before, Context<RedisCluster> context) {
+        Set<String> issued = before.filter(files -> ClusterSpec.hasSentinels(cluster) && !files.isIssuedByOperator())
+                .map(files -> files.sentinels().names())
+                .orElse(Set.of());
         GenericKubernetesResource wanted = CertificateRequest.of(
-                cluster, names(cluster, addresses(cluster, context)), ExternalHost.of(cluster, context));
+                cluster,
+                CertificateNames.requested(
+                        names(cluster, addresses(cluster, context)),
+                        ExternalHost.of(cluster, context),
+                        domain,
+                        issued));
         String uid = cluster.getMetadata().getUid();
         if (wanted.equals(requested.get(uid))) {
             return Optional.empty();
@@ -148,7 +167,7 @@ public class Certificates {
             RedisCluster cluster, Optional<TlsFiles> before, String message, Context<RedisCluster> context) {
         secrets.forget(cluster);
         keep(cluster, before, context);
-        return new BlockingError(REFUSED, message);
+        return new BlockingError(ConfigurationApplied.CERTIFICATE_REFUSED, message);
     }
 
     private void keep(RedisCluster cluster, Optional<TlsFiles> files, Context<RedisCluster> context) {
@@ -224,15 +243,18 @@ public class Certificates {
                         name,
                         names(cluster, addresses(cluster, context)),
                         now),
-                current(before.map(TlsFiles::sentinels), authorities, name, names(cluster, List.of()), now),
+                before.map(TlsFiles::sentinels)
+                        .filter(kept -> isCurrent(kept, authorities, CertificateNames.neededBySentinels(cluster), now))
+                        .orElseGet(() ->
+                                CertificateIssuer.node(authorities.signing(), name, names(cluster, List.of()), now)),
                 ClusterSpec.clientCertificates(cluster) == ClientCertificates.None
                         ? Optional.empty()
                         : Optional.of(current(before.flatMap(TlsFiles::client), authorities, name, List.of(), now)),
                 Optional.of(authorities));
     }
 
-    private static Collection<String> names(RedisCluster cluster, Collection<String> addresses) {
-        return CertificateNames.of(cluster, addresses);
+    private Collection<String> names(RedisCluster cluster, Collection<String> addresses) {
+        return CertificateNames.of(cluster, addresses, domain);
     }
 
     /** Of the pods, and the one by which clients outside get in: the gateway shows the certificate of the nodes. */
@@ -251,19 +273,30 @@ public class Certificates {
             String name,
             Collection<String> names,
             Instant now) {
-        return before.filter(certificate -> certificate.names().containsAll(names))
-                .filter(certificate -> certificate
+        return before.filter(certificate -> isCurrent(certificate, authorities, names, now))
+                .orElseGet(() -> CertificateIssuer.node(authorities.signing(), name, names, now));
+    }
+
+    private static boolean isCurrent(
+            KeyedCertificate certificate, Authorities authorities, Collection<String> names, Instant now) {
+        return certificate.names().containsAll(names)
+                && certificate
                         .notAfter()
                         .minus(CertificateIssuer.NODE_LIFE.dividedBy(3))
-                        .isAfter(now))
-                .filter(certificate -> certificate.isSignedBy(authorities.signing()))
-                .orElseGet(() -> CertificateIssuer.node(authorities.signing(), name, names, now));
+                        .isAfter(now)
+                && certificate.isSignedBy(authorities.signing());
     }
 
     private Optional<BlockingError> given(
             RedisCluster cluster, String field, String name, Optional<TlsFiles> before, Context<RedisCluster> context) {
-        Secret secret = secrets.get(cluster, name);
-        Optional<String> problem = CertificateSecret.problem(cluster, name, secret, before, clock.instant());
+        Optional<RootCaSecret> root = RootCaSecret.of(cluster, other -> secrets.get(cluster, other));
+        Optional<String> ofRoot = root.flatMap(RootCaSecret::problem);
+        Secret found = secrets.get(cluster, name);
+        Secret secret = found != null && root.isPresent() && ofRoot.isEmpty()
+                ? root.get().addTo(found)
+                : found;
+        Optional<String> problem =
+                ofRoot.or(() -> CertificateSecret.problem(cluster, name, secret, before, clock.instant()));
         if (problem.isPresent()) {
             return Optional.of(refuse(cluster, before, field + ": " + problem.get(), context));
         }

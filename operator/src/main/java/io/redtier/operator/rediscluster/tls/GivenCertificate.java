@@ -100,7 +100,7 @@ final class GivenCertificate {
         return names.contains(host) || host.indexOf('.') > 0 && names.contains("*" + host.substring(host.indexOf('.')));
     }
 
-    private static boolean fits(PrivateKey key, X509Certificate certificate) {
+    static boolean fits(PrivateKey key, X509Certificate certificate) {
         try {
             String algorithm = "EC".equals(key.getAlgorithm()) || "ECDSA".equals(key.getAlgorithm())
                     ? "SHA256withECDSA"

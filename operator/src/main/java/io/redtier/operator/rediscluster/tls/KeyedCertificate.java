@@ -56,6 +56,12 @@ public record KeyedCertificate(String certificate, String key) {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
         } catch (CertificateException e) {
+            if (String.valueOf(e.getMessage()).contains("Empty issuer DN")) {
+                throw new IllegalArgumentException(
+                        "a certificate without an issuer name, which Java clients reject; issue it with a common name,"
+                                + " or with a SelfSigned issuer of cert-manager, set spec.tls.certManager.commonName",
+                        e);
+            }
             throw new IllegalArgumentException("not a PEM certificate (-----BEGIN CERTIFICATE-----)", e);
         }
     }

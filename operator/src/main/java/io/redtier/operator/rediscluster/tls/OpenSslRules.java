@@ -34,7 +34,8 @@ final class OpenSslRules {
         X509Certificate top = chain.get(chain.size() - 1);
         if (!Pem.isSigned(top, top) || !trusted.contains(top)) {
             return Optional.of("ca.crt lacks the root CA " + top.getIssuerX500Principal()
-                    + ", and Redis does not trust an intermediate CA alone; add the root to ca.crt");
+                    + ", and Redis does not trust an intermediate CA alone; add the root to ca.crt, or with"
+                    + " cert-manager, store it in another Secret and set spec.tls.certManager.caSecretRef");
         }
         return chain.stream()
                 .flatMap(link -> problem(link, link.equals(chain.get(0)), link.equals(top), now).stream())

@@ -36,8 +36,9 @@ public final class TlsDirectives {
      * @param sharded whether the nodes form a Redis Cluster
      * @param clients whether they ask for certificates of clients: no, optional or yes
      */
-    public static Map<String, String> on(boolean sharded, String clients) {
+    public static Map<String, String> on(boolean sharded, String clients, TlsPolicy policy) {
         Map<String, String> directives = common(RedisPorts.REDIS, sharded);
+        directives.putAll(policy.directives());
         directives.put(CLIENTS, clients);
         directives.put(PLAIN_PORT, "0");
         directives.put("tls-cert-file", DIRECTORY + "/tls.crt");

@@ -3,7 +3,6 @@ package io.redtier.operator.rediscluster.tls;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -68,14 +67,6 @@ public record TlsFiles(
         return authorities.isPresent() ? Optional.empty() : OpenSslRules.problem(nodes.certificate(), trusted, now);
     }
 
-    private static Optional<Instant> instant(String text) {
-        try {
-            return Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException e) {
-            return Optional.empty(); // the Secret was edited
-        }
-    }
-
     /** Reads them from the entries of their Secrets; empty unless there are certificates for both. */
     static Optional<TlsFiles> read(
             Map<String, String> nodes, Map<String, String> sentinels, Map<String, String> authority) {
@@ -86,7 +77,7 @@ public record TlsFiles(
                         Authorities.keyed(sentinels, "tls").orElse(certificate),
                         Authorities.keyed(authority, "client"),
                         Authorities.read(authority),
-                        Authorities.text(nodes, CHANGED_AT).flatMap(TlsFiles::instant),
+                        Authorities.text(nodes, CHANGED_AT).flatMap(TlsMove::instant),
                         false)));
     }
 

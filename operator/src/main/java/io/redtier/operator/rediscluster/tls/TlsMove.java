@@ -70,7 +70,7 @@ public record TlsMove(boolean on, Optional<Instant> since) {
         });
     }
 
-    private static Optional<Instant> instant(String text) {
+    static Optional<Instant> instant(String text) {
         try {
             return Optional.ofNullable(text).map(Instant::parse);
         } catch (DateTimeParseException e) {

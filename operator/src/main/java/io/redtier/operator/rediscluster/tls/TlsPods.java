@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
@@ -45,6 +46,10 @@ public final class TlsPods {
         return context.getSecondaryResourcesAsStream(Pod.class).anyMatch(TlsPods::hasCertificate);
     }
 
+    public static List<Pod> sentinels(Context<RedisCluster> context) {
+        return pods(Labels.SENTINEL, context);
+    }
+
     private static List<Pod> pods(String component, Context<RedisCluster> context) {
         return context.getSecondaryResourcesAsStream(Pod.class)
                 .filter(pod -> component.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
@@ -52,11 +57,7 @@ public final class TlsPods {
     }
 
     private static boolean isReady(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() == null
-                && pod.getStatus() != null
-                && pod.getStatus().getConditions() != null
-                && pod.getStatus().getConditions().stream()
-                        .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus()));
+        return pod.getMetadata().getDeletionTimestamp() == null && Readiness.isPodReady(pod);
     }
 
     private static boolean hasCertificate(Pod pod) {

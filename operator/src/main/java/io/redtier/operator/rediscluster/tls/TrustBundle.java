@@ -1,11 +1,8 @@
 package io.redtier.operator.rediscluster.tls;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.redtier.runtime.protocol.Sha256;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,13 +35,7 @@ record TrustBundle(String pem) {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining());
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256").digest(sorted.getBytes(StandardCharsets.UTF_8)), 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Sha256.hex(sorted, 8);
     }
 
     /** Returns whether one CA has issued both certificates, directly or through intermediate CAs that they present. */

@@ -18,14 +18,18 @@ public final class CanaryGate {
     /** By version, who could not work with it and why: also when that RedisCluster is gone, or has another version by now. */
     private final Map<String, String> refused = new ConcurrentHashMap<>();
 
-    /** Forgets versions that the catalogue does not name any more. */
+    /** Forgets the {@link VersionCatalogue#release releases} that the catalogue does not name any more. */
     public void keepOnly(Collection<String> versions) {
         refused.keySet().retainAll(versions);
     }
 
     /** Why {@code cluster} may not have {@code version} yet; empty if it may begin now, which it is then taken to do. */
     public Optional<String> begin(RedisCluster cluster, String version, Collection<RedisCluster> all) {
-        with(UpdatePhase.TakenBack, update -> version.equals(update.getRefused()), all)
+        return beginRelease(cluster, VersionCatalogue.release(cluster.getSpec().getServer(), version), all);
+    }
+
+    private Optional<String> beginRelease(RedisCluster cluster, String version, Collection<RedisCluster> all) {
+        with(UpdatePhase.TakenBack, update -> version.equals(release(update, update.getRefused())), all)
                 .ifPresent(other -> refused.put(
                         version,
                         name(other) + " failed with this version: "
@@ -33,13 +37,13 @@ public final class CanaryGate {
         if (refused.containsKey(version)) {
             return Optional.of(refused.get(version));
         }
-        if (with(UpdatePhase.Done, update -> version.equals(update.getVersion()), all)
+        if (with(UpdatePhase.Done, update -> version.equals(release(update, update.getVersion())), all)
                 .isPresent()) {
             beginning.remove(version);
             return Optional.empty();
         }
         Optional<RedisCluster> updating =
-                with(UpdatePhase.Updating, update -> version.equals(update.getVersion()), all);
+                with(UpdatePhase.Updating, update -> version.equals(release(update, update.getVersion())), all);
         updating.ifPresent(other -> beginning.remove(version));
         String uid = cluster.getMetadata().getUid();
         String first = updating.map(other -> other.getMetadata().getUid())
@@ -54,6 +58,10 @@ public final class CanaryGate {
                                 .map(CanaryGate::name)
                                 .orElse("another RedisCluster")
                         + " is upgraded first, as the canary");
+    }
+
+    private static String release(UpdateStatus update, String version) {
+        return VersionCatalogue.release(update.getServer(), version);
     }
 
     private static boolean isOne(RedisCluster cluster, String uid) {

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.upgrade;
 
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.crds.conditions.SharedConditions.SupportEnded;
+import io.redtier.crds.conditions.StatusCondition;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -14,14 +15,12 @@ import java.util.regex.Pattern;
 /** Warns about server versions that no longer get security fixes. The warning affects no other condition. Pure. */
 public final class EndOfSupport {
 
-    public static final String TYPE = "EndOfSupport";
-
     private static final Pattern LINE = Pattern.compile("\\w+ \\d+\\.\\d+");
 
     /**
      * The first day without support. The dates of Redis are from its page "Redis Open Source version management", which
-     * no longer lists 7.0. Valkey maintains a minor version for three years. A version without an announced date is not
-     * listed.
+     * no longer lists 7.0. Those of Valkey are from its page "Valkey releases and versioning". A version without a final
+     * date is not listed.
      */
     private static final Map<String, LocalDate> ENDS = Map.of(
             "Redis 7.0", LocalDate.MIN,
@@ -29,9 +28,12 @@ public final class EndOfSupport {
             "Redis 7.4", LocalDate.of(2029, 12, 1),
             "Redis 8.0", LocalDate.of(2026, 12, 1),
             "Redis 8.2", LocalDate.of(2030, 9, 1),
-            "Valkey 8.0", LocalDate.of(2027, 10, 1));
+            "Valkey 8.0", LocalDate.of(2027, 9, 15),
+            "Valkey 8.1", LocalDate.of(2030, 3, 31),
+            "Valkey 9.0", LocalDate.of(2028, 10, 21));
 
-    private static final String RECOMMENDED = "Redis 8.2";
+    /** The latest version of each product that the compatibility tests run. */
+    private static final List<String> RECOMMENDED = List.of("Redis 8.8", "Valkey 9.1");
 
     private EndOfSupport() {}
 
@@ -46,24 +48,21 @@ public final class EndOfSupport {
         if (ended.isEmpty()) {
             return Optional.empty();
         }
-        boolean recommends = ended.stream().allMatch(line -> line.startsWith("Redis")) && !hasEnded(RECOMMENDED, today);
-        return Optional.of(StatusCondition.isTrue(
-                TYPE,
-                "NoSecurityFixes",
-                "upstream support for " + String.join(" and ", ended)
-                        + " has ended, including security fixes; set spec.version or spec.image to a maintained version"
-                        + (recommends ? ", such as " + RECOMMENDED : "")));
+        Optional<String> recommended = RECOMMENDED.stream()
+                .filter(line -> ended.stream().allMatch(old -> product(old).equals(product(line))))
+                .filter(line -> !hasEnded(line, today))
+                .findFirst();
+        return Optional.of(SupportEnded.NO_SECURITY_FIXES.with("upstream support for " + String.join(" and ", ended)
+                + " has ended, including security fixes; set spec.version or spec.image to a maintained version"
+                + recommended.map(line -> ", such as " + line).orElse("")));
     }
 
     /** Returns the condition for the server of an ExternalRedis, whose provider may still patch it. */
     public static Optional<StatusCondition> ofExternal(String server, Instant now) {
         return ended(List.of(server), LocalDate.ofInstant(now, ZoneOffset.UTC)).stream()
                 .findFirst()
-                .map(line -> StatusCondition.isTrue(
-                        TYPE,
-                        "NoSecurityFixes",
-                        "upstream support for " + line
-                                + " has ended; upgrade the server unless your provider still supplies security fixes"));
+                .map(line -> SupportEnded.NO_SECURITY_FIXES.with("upstream support for " + line
+                        + " has ended; upgrade the server unless your provider still supplies security fixes"));
     }
 
     private static List<String> ended(Collection<String> servers, LocalDate today) {
@@ -75,6 +74,10 @@ public final class EndOfSupport {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    private static String product(String line) {
+        return line.substring(0, line.indexOf(' '));
     }
 
     private static boolean hasEnded(String line, LocalDate today) {

@@ -107,7 +107,7 @@ public class NodeUsers {
                 .toList();
         parallelCalls.ask(untold, pod -> {
             try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
-                NodeIdentity.require(jedis, credentials, pod.name(), pod.uid());
+                NodeIdentity.require(jedis, pod.name(), pod.uid());
                 Map<String, String> directives =
                         jedis.configGet(ObservedNodeConfig.OF_REPLICATION.toArray(String[]::new));
                 String key = hasShardKey(directives) ? ReplicationKey.of(directives) : credentials.podId();
@@ -154,7 +154,7 @@ public class NodeUsers {
             UserPlan plan, PodRef pod, ClusterCredentials credentials, AclCache memory, Predicate<String> isGone) {
         Result result = unchanged(pod);
         try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
-            NodeIdentity.require(jedis, credentials, pod.name(), pod.uid());
+            NodeIdentity.require(jedis, pod.name(), pod.uid());
             Map<String, String> directives = jedis.configGet(ObservedNodeConfig.OF_REPLICATION.toArray(String[]::new));
             Set<String> commands = ServerCommands.ofWorkloads(jedis);
             memory.hasCommands(pod.uid(), commands);
@@ -172,7 +172,7 @@ public class NodeUsers {
             UserPlan plan, PodRef pod, ClusterCredentials credentials, AclCache memory, Predicate<String> isGone) {
         Result result = unchanged(pod);
         try (Jedis jedis = connections.sentinel(pod.ip(), credentials)) {
-            NodeIdentity.require(jedis, credentials, pod.name(), pod.uid());
+            NodeIdentity.require(jedis, pod.name(), pod.uid());
             bring(jedis, plan.onSentinels(), pod, memory, isGone, result);
             if (!memory.logsInWith(pod.uid(), plan.internal())) {
                 logInAsSentinel(jedis, plan.internal(), credentials);

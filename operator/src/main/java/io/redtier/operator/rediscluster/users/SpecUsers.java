@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster.users;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.conditions.Reason;
+import io.redtier.crds.conditions.RedisClusterConditions.UsersApplied;
 import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SecretKeyRef;
@@ -27,7 +29,7 @@ import java.util.stream.Collectors;
 public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem> problems) {
 
     /** A condition's reason, and what a person has to correct. */
-    record Problem(String reason, String message) {}
+    record Problem(Reason reason, String message) {}
 
     /**
      * Reads them. The CRD refuses most mistakes at the door; what is checked again here holds where a CRD is older than
@@ -90,7 +92,7 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
         if (spec.getName().equals(Passwords.DEFAULT_USER) || spec.getName().startsWith(AclUser.PREFIX)) {
             return Optional.of(
                     new Problem(
-                            "Refused",
+                            UsersApplied.REFUSED,
                             field + ".name: \"" + spec.getName()
                                     + "\" is reserved for a user that the operator manages; use another name, for example reports"));
         }
@@ -98,7 +100,7 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
                 .filter(rule -> rule.chars().anyMatch(c -> Character.isWhitespace(c) || Character.isISOControl(c)))
                 .findFirst()
                 .map(rule -> new Problem(
-                        "Refused",
+                        UsersApplied.REFUSED,
                         field + ": \""
                                 + rule.chars()
                                         .mapToObj(c -> Character.isISOControl(c) ? "?" : Character.toString(c))
@@ -113,7 +115,8 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
         Secret secret = secrets.apply(ref.getName());
         if (secret != null && !PasswordConsent.isGiven(cluster, ref, secret)) {
             return Optional.of(new Problem(
-                    PasswordConsent.MISSING, PasswordConsent.objection(cluster, field + ".passwordSecretRef", ref)));
+                    UsersApplied.SECRET_NOT_ALLOWED,
+                    PasswordConsent.objection(cluster, field + ".passwordSecretRef", ref)));
         }
         String namespace = cluster.getMetadata().getNamespace();
         Optional<String> password = PasswordEntry.read(secret, key);
@@ -121,7 +124,7 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
                 + "=<password>";
         if (password.isEmpty()) {
             return Optional.of(new Problem(
-                    "SecretMissing",
+                    UsersApplied.SECRET_MISSING,
                     field + ".passwordSecretRef: "
                             + (secret == null
                                     ? "there is no Secret " + ref.getName() + " in namespace " + namespace
@@ -130,7 +133,7 @@ public record SpecUsers(List<AclUser> users, Set<String> undecided, List<Problem
         }
         if (!PasswordEntry.isUsable(password.get())) {
             return Optional.of(new Problem(
-                    "PasswordRefused",
+                    UsersApplied.PASSWORD_REFUSED,
                     field + ".passwordSecretRef: the password under " + key + " in the Secret " + ref.getName()
                             + " begins or ends with a space, or contains a control character; replace it: " + create
                             + " --dry-run=client -o yaml | kubectl apply -f -"));

@@ -3,6 +3,8 @@ package io.redtier.operator.rediscluster.users;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.PasswordEntry;
@@ -25,7 +27,6 @@ import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.users.NodeUsers.Result;
 import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.status.StatusCondition;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -128,7 +129,7 @@ public class UserReconciliation {
         if (acts && defaultPassword.isPresent() && !ClusterSpec.isPaused(cluster)) {
             state.passwords
                     .rotate(cluster, defaultPassword.get(), clock.instant(), context)
-                    .ifPresent(message -> recorder.normal(cluster, "PasswordsRotated", message));
+                    .ifPresent(message -> recorder.record(cluster, ClusterEvent.PASSWORDS_ROTATED, message));
         }
         SpecUsers given = SpecUsers.read(cluster, name -> secrets.get(cluster, name));
         if (!given.problems().isEmpty()) {
@@ -225,7 +226,7 @@ public class UserReconciliation {
                 readings,
                 user -> isGone(user, cluster, context));
         state.last = new Look(plan.get(), pods, results, clock.instant());
-        UserReport.told(results).ifPresent(message -> recorder.normal(cluster, "UsersChanged", message));
+        UserReport.told(results).ifPresent(message -> recorder.record(cluster, ClusterEvent.USERS_CHANGED, message));
     }
 
     /** The condition of the users, to be called after {@link #apply}; empty when anybody may log in. */

@@ -1,8 +1,7 @@
 package io.redtier.operator.rediscluster.users;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
-
+import io.redtier.crds.conditions.RedisClusterConditions.UsersApplied;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -12,7 +11,6 @@ import io.redtier.operator.rediscluster.users.SpecUsers.Problem;
 import io.redtier.operator.rediscluster.users.UserChange.Define;
 import io.redtier.operator.rediscluster.users.UserChange.Delete;
 import io.redtier.operator.rediscluster.users.UserChange.Why;
-import io.redtier.operator.status.StatusCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +25,6 @@ import java.util.stream.Collectors;
 /** Condition and Events about the ACL users of a RedisCluster. Pure. */
 public final class UserReport {
 
-    public static final String USERS_APPLIED = "UsersApplied";
-
     private static final Pattern REFUSAL = Pattern.compile("modifier '(.*)': (.*)");
 
     private UserReport() {}
@@ -41,17 +37,16 @@ public final class UserReport {
      */
     static StatusCondition condition(UserPlan plan, List<PodRef> pods, List<Result> results, boolean paused) {
         List<Problem> problems = new ArrayList<>(plan.given().problems());
-        refusals(results).forEach((user, refusal) -> problems.add(new Problem("Refused", refusal)));
+        refusals(results).forEach((user, refusal) -> problems.add(new Problem(UsersApplied.REFUSED, refusal)));
         if (!problems.isEmpty()) {
-            return isFalse(
-                    USERS_APPLIED,
-                    problems.get(0).reason(),
-                    problems.stream().map(Problem::message).collect(Collectors.joining("; "))
+            return problems.get(0)
+                    .reason()
+                    .with(problems.stream().map(Problem::message).collect(Collectors.joining("; "))
                             + "; until this is fixed, nodes keep the user's previous "
                             + "definition, and all other users are applied");
         }
         if (paused) {
-            return isFalse(USERS_APPLIED, "Paused", "spec.paused is set; users are not changed until it is removed");
+            return UsersApplied.PAUSED.with("spec.paused is set; users are not changed until it is removed");
         }
         Set<String> behind = pods.stream().map(PodRef::name).collect(Collectors.toCollection(TreeSet::new));
         results.stream()
@@ -59,25 +54,20 @@ public final class UserReport {
                 .map(Result::pod)
                 .forEach(behind::remove);
         if (!behind.isEmpty() || pods.isEmpty()) {
-            return isFalse(
-                    USERS_APPLIED,
-                    "NodesMissing",
+            return UsersApplied.NODES_MISSING.with(
                     pods.isEmpty()
                             ? "there are no nodes yet"
                             : "these pods may lack some users and will be updated as soon as they respond: "
                                     + String.join(", ", behind));
         }
         List<String> given = plan.given().users().stream().map(AclUser::name).toList();
-        return isTrue(
-                USERS_APPLIED,
-                "Applied",
-                "every node has the operator's own users"
-                        + (given.isEmpty() ? "" : ", those of spec.auth.users (" + String.join(", ", given) + ")")
-                        + " and those of "
-                        + plan.workloads().stream()
-                                .filter(user -> !user.name().equals(ClientUser.NAME))
-                                .count()
-                        + " workloads with policies");
+        return UsersApplied.APPLIED.with("every node has the operator's own users"
+                + (given.isEmpty() ? "" : ", those of spec.auth.users (" + String.join(", ", given) + ")")
+                + " and those of "
+                + plan.workloads().stream()
+                        .filter(user -> !user.name().equals(ClientUser.NAME))
+                        .count()
+                + " workloads with policies");
     }
 
     /** What was changed, for an Event; empty if a person would not ask about it. */

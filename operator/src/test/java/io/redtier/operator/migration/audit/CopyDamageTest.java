@@ -66,7 +66,7 @@ class CopyDamageTest {
         assertThat(damaged(node("a2", up("relay", 3), 0))).containsExactly("a");
         Link parked = new Link("127.0.0.1", Optional.empty(), false);
         assertThat(damaged(node("a3", parked, 0))).containsExactly("a");
-        assertThat(damaged(new NodeReading("a", "a4", parked, 0, 0, true, 0, 0, settings())))
+        assertThat(damaged(new NodeReading("a", "a4", parked, 0, 0, true, new NodeReading.Memory(0, 0), settings())))
                 .isEmpty();
     }
 
@@ -96,7 +96,8 @@ class CopyDamageTest {
 
     /** @param process starts with the name of the pod */
     private NodeReading node(String process, Link link, long errors) {
-        return new NodeReading(process.substring(0, 1), process, link, errors, 0, false, 0, 0, settings());
+        return new NodeReading(
+                process.substring(0, 1), process, link, errors, 0, false, new NodeReading.Memory(0, 0), settings());
     }
 
     private ServerSettings settings() {

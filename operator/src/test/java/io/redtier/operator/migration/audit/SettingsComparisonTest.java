@@ -2,8 +2,8 @@ package io.redtier.operator.migration.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.status.Brief;
-import io.redtier.operator.status.StatusCondition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

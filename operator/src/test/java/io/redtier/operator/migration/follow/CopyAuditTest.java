@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.audit.NodeReading;
 import io.redtier.operator.migration.audit.ServerSettings;
 import io.redtier.operator.rediscluster.plan.NodeView;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,7 @@ class CopyAuditTest {
     }
 
     private CopyAudit audit(SourceRecord record, NodeReading... readings) {
-        NodeView view = new NodeView("shop-0", 0, "pod", "10.0.0.1", NodeView.State.UP, false, "", NodeView.Data.NONE);
+        NodeView view = new NodeView("shop-0", "pod", "10.0.0.1", NodeView.State.UP, false, "", NodeView.Data.NONE);
         Pod pod = Serialization.unmarshal(
                 "---\n{apiVersion: v1, kind: Pod, metadata: {name: shop-0, uid: pod}, status: " + podStatus
                         + ", spec: {containers: [{name: redis, resources: {limits: {memory: 200Mi}}}]}}",
@@ -117,7 +117,8 @@ class CopyAuditTest {
 
     private static NodeReading node(ServerSettings settings, long countedMib, long processMib) {
         NodeReading.Link link = new NodeReading.Link("10.96.0.9", Optional.of("5"), true);
-        return new NodeReading("shop-0", "p", link, 0, 0, false, countedMib * MIB, processMib * MIB, settings);
+        return new NodeReading(
+                "shop-0", "p", link, 0, 0, false, new NodeReading.Memory(countedMib * MIB, processMib * MIB), settings);
     }
 
     private static ServerSettings settings(String policy, String appendOnly) {

@@ -2,6 +2,7 @@ package io.redtier.operator.migration.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
@@ -66,7 +67,7 @@ class CopyProgressTest {
 
     @Test
     void theLagGrowsWhileTheRelayIsGoneAndAfterItsRestart() {
-        FollowException gone = new FollowException(Relays.UNAVAILABLE, "gone");
+        FollowException gone = new FollowException(SourceFollowing.RELAY_UNAVAILABLE, "gone");
         SourceStatus withoutRelay =
                 CopyProgress.unknown(following(), gone, NOW.plusSeconds(60)).status();
         SourceStatus restarted =
@@ -100,7 +101,7 @@ class CopyProgressTest {
         cluster.getMetadata().setName("shop");
         cluster.getMetadata().setNamespace("prod");
         Data data = new Data(Role.REPLICA, "source", "", 9, 1, "relay", true, "7.0");
-        NodeView follower = new NodeView("shop-0", 0, "uid", "a", NodeView.State.UP, false, "", data);
+        NodeView follower = new NodeView("shop-0", "uid", "a", NodeView.State.UP, false, "", data);
         return CopyProgress.of(
                 cluster,
                 before,

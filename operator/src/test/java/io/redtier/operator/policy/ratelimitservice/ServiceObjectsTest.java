@@ -96,7 +96,10 @@ class ServiceObjectsTest {
         Policy invalid = policy("a", "networks: [10.0.0.300/8]");
         NetworkPolicy before = networkPolicy(null, policy("a", PODS));
 
-        assertThat(invalid.errors()).singleElement().asString().startsWith("spec.gateway.networks: \"10.0.0.300/8\"");
+        assertThat(invalid.validation().errors())
+                .singleElement()
+                .asString()
+                .startsWith("spec.gateway.networks: \"10.0.0.300/8\"");
         assertThat(networkPolicy(before, invalid)).isEqualTo(before);
         assertThat(networkPolicy(null, invalid).getSpec().getIngress())
                 .flatExtracting(NetworkPolicyIngressRule::getPorts)

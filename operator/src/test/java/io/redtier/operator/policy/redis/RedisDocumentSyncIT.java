@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -137,7 +138,7 @@ class RedisDocumentSyncIT {
         publish(route());
         try (RedisProcess promoted = RedisProcess.start(directory, PASSWORD);
                 Jedis jedis = promoted.connect()) {
-            publish(Map.of(SHOP, new ClusterEndpoint(List.of(promoted.host()), List.of(), PASSWORD)));
+            publish(Map.of(SHOP, new ClusterEndpoint(List.of(promoted.host()), List.of(), PASSWORD, Transport.PLAIN)));
             assertThat(jedis.get(KEY)).isEqualTo(JSON);
         }
     }
@@ -153,11 +154,11 @@ class RedisDocumentSyncIT {
                             return jedis.info("replication").contains("master_link_status:up");
                         }
                     });
-            publish(Map.of(SHOP, new ClusterEndpoint(List.of(replica.host()), List.of(), PASSWORD)));
+            publish(Map.of(SHOP, new ClusterEndpoint(List.of(replica.host()), List.of(), PASSWORD, Transport.PLAIN)));
             assertThat(problems.get(SHOP)).contains(replica.host()).contains("READONLY");
         }
         problems.clear();
-        publish(Map.of(SHOP, new ClusterEndpoint(List.of(redis.host()), List.of(), "wrong")));
+        publish(Map.of(SHOP, new ClusterEndpoint(List.of(redis.host()), List.of(), "wrong", Transport.PLAIN)));
         assertThat(problems.get(SHOP)).contains("WRONGPASS");
         problems.clear();
         publish(route());
@@ -188,7 +189,10 @@ class RedisDocumentSyncIT {
         try (RedisProcess other = RedisProcess.start(directory, PASSWORD)) {
             String gone = "127.99.99.99";
             mirror.allow(
-                    Map.of(SHOP, new ClusterEndpoint(List.of(redis.host(), other.host()), List.of(gone), PASSWORD)),
+                    Map.of(
+                            SHOP,
+                            new ClusterEndpoint(
+                                    List.of(redis.host(), other.host()), List.of(gone), PASSWORD, Transport.PLAIN)),
                     Map.of(SHOP, user),
                     problems);
             assertThat(problems).as("a replica that is gone holds nobody up").isEmpty();
@@ -198,7 +202,9 @@ class RedisDocumentSyncIT {
                 }
             }
             mirror.allow(
-                    Map.of(SHOP, new ClusterEndpoint(List.of(redis.host(), gone), List.of(), PASSWORD)),
+                    Map.of(
+                            SHOP,
+                            new ClusterEndpoint(List.of(redis.host(), gone), List.of(), PASSWORD, Transport.PLAIN)),
                     Map.of(SHOP, user),
                     problems);
             assertThat(problems.get(SHOP)).as("a primary does").contains(gone);
@@ -212,7 +218,7 @@ class RedisDocumentSyncIT {
     }
 
     private Map<ClusterId, ClusterEndpoint> route() {
-        return Map.of(SHOP, new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD));
+        return Map.of(SHOP, new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD, Transport.PLAIN));
     }
 
     private String stored() {

@@ -3,6 +3,7 @@ package io.redtier.operator.policy.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import java.io.BufferedReader;
@@ -57,14 +58,14 @@ class RedisDocumentsTest {
             stranger.setSoTimeout(1);
             new Thread(() -> answer(node)).start();
 
-            assertThatThrownBy(() ->
-                            documents.readHash(new ClusterEndpoint(List.of(NODE), List.of(), "secret"), "reports"))
+            assertThatThrownBy(() -> documents.readHash(
+                            new ClusterEndpoint(List.of(NODE), List.of(), "secret", Transport.PLAIN), "reports"))
                     .isInstanceOf(JedisDataException.class)
                     .hasMessageContaining(STRANGER)
                     .hasMessageContaining("not a node of this RedisCluster");
             assertThatThrownBy(stranger::accept).as("nobody has connected").hasMessageContaining("timed out");
         }
-        assertThat(new ClusterEndpoint(List.of(NODE), List.of(STRANGER), "secret").hasNode(STRANGER))
+        assertThat(new ClusterEndpoint(List.of(NODE), List.of(STRANGER), "secret", Transport.PLAIN).hasNode(STRANGER))
                 .isTrue();
     }
 }

@@ -9,7 +9,7 @@ import static io.redtier.operator.policy.rules.Given.limit;
 import static io.redtier.operator.policy.rules.Given.limitPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -53,7 +53,7 @@ class DocumentCompilerTest {
         assertRejected(
                 rollout.podless(policy).resolve(),
                 "shop/limits",
-                Reason.TARGET_NOT_FOUND,
+                Accepted.TARGET_NOT_FOUND,
                 "spec.targetRefs: no pod in namespace shop is known to have the labels of Rollout"
                         + " shop/catalog; start the workload");
     }
@@ -78,7 +78,7 @@ class DocumentCompilerTest {
             assertRejected(
                     resolution,
                     "shop/limits-" + refused,
-                    Reason.INVALID,
+                    Accepted.INVALID,
                     "spec: with this policy, the policy document of Deployment shop/catalog would have about ");
         }
     }
@@ -105,7 +105,7 @@ class DocumentCompilerTest {
                 .resolve();
 
         assertRejected(
-                after, "shop/catalog", Reason.INVALID, "spec.caches.products.ttl: \"soon\" is not a valid duration");
+                after, "shop/catalog", Accepted.INVALID, "spec.caches.products.ttl: \"soon\" is not a valid duration");
         assertThat(inForce(after, "shop/catalog")).isEqualTo(InForce.EARLIER);
         assertThat(after.document().orElseThrow().caches())
                 .isEqualTo(before.document().orElseThrow().caches());
@@ -121,7 +121,7 @@ class DocumentCompilerTest {
         Resolution after =
                 Given.catalog().noWorkload().published(before).with(policy).resolve();
 
-        assertRejected(after, "shop/catalog", Reason.CLUSTER_NOT_FOUND, "shop/shop");
+        assertRejected(after, "shop/catalog", Accepted.CLUSTER_NOT_FOUND, "shop/shop");
         assertThat(after.document()).isEqualTo(before.document());
     }
 
@@ -170,7 +170,7 @@ class DocumentCompilerTest {
                 .with(policy)
                 .resolve();
 
-        assertRejected(after, "shop/catalog", Reason.NOT_ALLOWED, "allows policies from namespace");
+        assertRejected(after, "shop/catalog", Accepted.NOT_ALLOWED, "allows policies from namespace");
         assertThat(after.document()).isEmpty();
     }
 
@@ -213,7 +213,7 @@ class DocumentCompilerTest {
                 .with(cache("shop/catalog", 1, "catalog:", "products"))
                 .resolve();
 
-        assertRejected(resolution, "shop/large", Reason.INVALID, "spec: with this policy, the policy document of");
+        assertRejected(resolution, "shop/large", Accepted.INVALID, "spec: with this policy, the policy document of");
         assertThat(resolution.document().orElseThrow().caches()).containsOnlyKeys("products");
     }
 }

@@ -2,7 +2,8 @@ package io.redtier.operator.policy.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
+import io.redtier.crds.conditions.Reason;
 import io.redtier.operator.policy.rules.Resolution.Decision;
 import io.redtier.operator.policy.rules.Resolution.InForce;
 import java.util.Map;
@@ -16,7 +17,7 @@ final class Expectations {
 
     static void assertAccepted(Resolution resolution, String policy) {
         Acceptance acceptance = verdict(resolution, policy);
-        assertThat(acceptance.reason()).as(acceptance.message()).isEqualTo(Reason.ACCEPTED);
+        assertThat(acceptance.reason()).as(acceptance.message()).isEqualTo(Accepted.ACCEPTED);
         assertThat(inForce(resolution, policy)).isEqualTo(InForce.CURRENT);
     }
 

@@ -5,7 +5,7 @@ import static io.redtier.operator.policy.rules.Expectations.assertRejected;
 import static io.redtier.operator.policy.rules.Given.cachePolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.runtime.document.ClusterEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ExternalRedisRulesTest {
         assertRejected(
                 Given.catalog().safeCluster().with(LOCK).resolve(),
                 "shop/pay",
-                Reason.CLUSTER_NOT_FOUND,
+                Accepted.CLUSTER_NOT_FOUND,
                 "spec.clusterRef: ExternalRedis shop/shop does not exist; create it, or reference an"
                         + " existing one (kubectl get externalredis -A)");
     }
@@ -36,7 +36,7 @@ class ExternalRedisRulesTest {
         assertRejected(
                 Given.catalog().external("shop", STANDALONE, "").with(LOCK).resolve(),
                 "shop/pay",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.locks.payment: ExternalRedis shop/shop is unreachable, so it is unknown if it may evict a held lock; see its conditions");
         assertRejected(
                 Given.catalog()
@@ -44,7 +44,7 @@ class ExternalRedisRulesTest {
                         .with(LOCK)
                         .resolve(),
                 "shop/pay",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.locks.payment: ExternalRedis shop/shop has memory policy allkeys-lru and may evict"
                         + " a held lock; set the policy to noeviction, or point the clusterRef of the lock to a"
                         + " Redis with noeviction");
@@ -88,7 +88,7 @@ class ExternalRedisRulesTest {
                 .published(before)
                 .resolve();
 
-        assertRejected(extended, "shop/pay", Reason.UNSAFE_EVICTION, "spec.locks.refund");
+        assertRejected(extended, "shop/pay", Accepted.UNSAFE_EVICTION, "spec.locks.refund");
         assertThat(extended.document().orElseThrow().locks()).containsOnlyKeys("payment");
     }
 
@@ -101,8 +101,8 @@ class ExternalRedisRulesTest {
         assertAccepted(after, "shop/pay");
         assertThat(Expectations.verdict(after, "shop/pay").warnings())
                 .anySatisfy(warning -> assertThat(warning).contains("spec.locks.payment.minReplicasAcked", "WAIT"));
-        assertRejected(acknowledged(1, "[WAIT]").resolve(), "shop/pay", Reason.INVALID, "WAIT");
-        assertRejected(acknowledged(2, "[WAIT]").published(before).resolve(), "shop/pay", Reason.INVALID, "WAIT");
+        assertRejected(acknowledged(1, "[WAIT]").resolve(), "shop/pay", Accepted.INVALID, "WAIT");
+        assertRejected(acknowledged(2, "[WAIT]").published(before).resolve(), "shop/pay", Accepted.INVALID, "WAIT");
     }
 
     private static Given acknowledged(int replicas, String missingCommands) {
@@ -132,7 +132,7 @@ class ExternalRedisRulesTest {
                         .with(LOCK)
                         .resolve(),
                 "shop/pay",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "allkeys-lru");
     }
 

@@ -6,6 +6,8 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.policy.publish.KeyPermissions;
+import io.redtier.operator.policy.routes.NamespaceRoutes;
+import io.redtier.operator.policy.rules.WorkloadInputs.Presence;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Instant;
@@ -170,7 +172,15 @@ final class Given {
     private WorkloadInputs scene() {
         List<Policy> neighbours = new ArrayList<>(policies);
         neighbours.addAll(strangers);
-        return new WorkloadInputs(workload, workloadExists, podless, policies, clusters, neighbours, labels, published);
+        return new WorkloadInputs(
+                workload,
+                new Presence(workloadExists, podless),
+                policies,
+                clusters,
+                neighbours,
+                labels,
+                published,
+                NamespaceRoutes.NONE);
     }
 
     /** A CachePolicy, created {@code age} minutes after the epoch, so that a smaller age is older. */

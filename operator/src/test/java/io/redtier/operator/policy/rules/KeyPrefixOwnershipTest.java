@@ -4,7 +4,9 @@ import static io.redtier.operator.policy.rules.Given.cache;
 import static io.redtier.operator.policy.rules.Given.cachePolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
+import io.redtier.operator.policy.routes.NamespaceRoutes;
+import io.redtier.operator.policy.rules.WorkloadInputs.Presence;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,7 @@ class KeyPrefixOwnershipTest {
                         .get(new PolicyId(PolicyKind.CACHE, "shop", "old"))
                         .acceptance()
                         .reason())
-                .isEqualTo(Reason.CONFLICTED);
+                .isEqualTo(Accepted.CONFLICTED);
         assertThat(after.document()).isEmpty();
     }
 
@@ -63,12 +65,12 @@ class KeyPrefixOwnershipTest {
     private Resolution decide(Workload workload, Policy policy) {
         return held.decide(new WorkloadInputs(
                 workload,
-                true,
-                Set.of(),
+                new Presence(true, Set.of()),
                 List.of(policy),
                 Given.catalog().safeCluster().clusters(),
                 List.of(policy),
                 Map.of(),
-                null));
+                null,
+                NamespaceRoutes.NONE));
     }
 }

@@ -148,7 +148,7 @@ class PolicyContractTest {
                 for (JsonNode value : probes(schema, published(field))) {
                     ObjectNode policy = with(kind.complete(), field, value);
                     boolean valid = kind.isValid(policy);
-                    boolean decoded = kind.read(policy).errors().isEmpty();
+                    boolean decoded = kind.read(policy).validation().errors().isEmpty();
                     if (valid && !decoded) {
                         refused.add(field + ": " + value);
                     } else if (decoded && !valid) {
@@ -224,7 +224,7 @@ class PolicyContractTest {
 
     /** What documents have of a policy, apart from where it comes from. */
     private static Map<String, JsonNode> entries(Policy policy) {
-        assertThat(policy.errors()).isEmpty();
+        assertThat(policy.validation().errors()).isEmpty();
         PolicyPart part = policy.part();
         ClusterEntry cluster =
                 new ClusterEntry(ClusterEntry.Mode.Standalone, List.of("shop.shop.svc:6379"), null, false, "");

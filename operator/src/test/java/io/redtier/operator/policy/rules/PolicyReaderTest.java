@@ -33,8 +33,8 @@ class PolicyReaderTest {
                   payment: {lease: 20s, clusterRef: {name: safe, namespace: redis}}
                 """);
 
-        assertThat(policy.errors()).isEmpty();
-        assertThat(policy.targets())
+        assertThat(policy.validation().errors()).isEmpty();
+        assertThat(policy.targets().workloads())
                 .containsExactly(
                         new Workload("shop", "Deployment", "catalog"), new Workload("shop", "StatefulSet", "store"));
         assertThat(policy.uses())
@@ -67,7 +67,7 @@ class PolicyReaderTest {
                   fields: {ttl: 1h, storage: {format: Hash, compressAbove: 4Ki}, invalidation: Update}
                 """);
 
-        assertThat(policy.errors()).isEmpty();
+        assertThat(policy.validation().errors()).isEmpty();
         var caches = policy.part().caches();
         assertThat(caches.get("through").strategy()).isEqualTo(CacheEntry.Strategy.WriteThrough);
         assertThat(caches.get("through").invalidation()).isEqualTo(CacheEntry.Invalidation.Update);
@@ -91,7 +91,7 @@ class PolicyReaderTest {
                   per-user: {algorithm: TokenBucket, rate: {limit: 100, window: 1m, burst: 20}, key: [{from: Header, name: X-User-Id}]}
                 """);
 
-        assertThat(policy.errors()).isEmpty();
+        assertThat(policy.validation().errors()).isEmpty();
         LimitEntry limit = policy.part().limits().get("per-user");
         assertThat(limit.keyPrefix()).isEqualTo("rl:shop:catalog-limits:per-user:");
         assertThat(limit.mode()).isEqualTo(LimitEntry.Mode.Shadow);
@@ -111,12 +111,12 @@ class PolicyReaderTest {
                 """;
 
         Policy suspended = Given.limitPolicy("shop/catalog-limits", 1, spec.formatted(true));
-        assertThat(suspended.errors()).isEmpty();
-        assertThat(suspended.suspended()).isTrue();
+        assertThat(suspended.validation().errors()).isEmpty();
+        assertThat(suspended.options().suspended()).isTrue();
         assertThat(suspended.part().limits().get("closed").mode()).isEqualTo(LimitEntry.Mode.Shadow);
 
         Policy back = Given.limitPolicy("shop/catalog-limits", 1, spec.formatted(false));
-        assertThat(back.suspended()).isFalse();
+        assertThat(back.options().suspended()).isFalse();
         assertThat(back.part().limits().get("closed").mode()).isEqualTo(LimitEntry.Mode.Enforce);
     }
 
@@ -137,7 +137,7 @@ class PolicyReaderTest {
                 """;
 
         Policy policy = Given.cachePolicy("shop/catalog", 1, spec.formatted(true));
-        assertThat(policy.errors()).isEmpty();
+        assertThat(policy.validation().errors()).isEmpty();
         assertThat(policy.part().locks()).containsOnlyKeys("payment");
         PolicyDocument document = PolicyDocument.of(
                 Given.CATALOG,
@@ -182,7 +182,7 @@ class PolicyReaderTest {
                                 default -> "rate: {limit: 10, window: 1s}";
                             }));
 
-            assertThat(policy.errors()).isEmpty();
+            assertThat(policy.validation().errors()).isEmpty();
             LimitEntry limit = policy.part().limits().get("l");
             assertThat(limit.algorithm().name()).isEqualTo(algorithm.name());
             assertThat(limit.onRedisFailure()).isEqualTo(LimitEntry.OnRedisFailure.LocalShare);
@@ -218,7 +218,7 @@ class PolicyReaderTest {
 
         Policy policy = Given.cachePolicy("shop/catalog", 1, spec.toString());
 
-        assertThat(policy.errors()).singleElement().asString().startsWith(message);
+        assertThat(policy.validation().errors()).singleElement().asString().startsWith(message);
         assertThat(policy.part().isEmpty()).isTrue();
     }
 
@@ -233,11 +233,11 @@ class PolicyReaderTest {
                 caches: {products: {ttl: 1h}}
                 """);
 
-        assertThat(policy.errors()).isEmpty();
+        assertThat(policy.validation().errors()).isEmpty();
         Workload books = new Workload("shop", "Rollout", "books");
-        assertThat(policy.targets()).containsExactly(Given.CATALOG, books);
-        assertThat(policy.selectors()).containsOnlyKeys(books);
-        assertThat(policy.selectors().get(books).getMatchLabels()).isEqualTo(Map.of("app", "books"));
+        assertThat(policy.targets().workloads()).containsExactly(Given.CATALOG, books);
+        assertThat(policy.targets().selectors()).containsOnlyKeys(books);
+        assertThat(policy.targets().selectors().get(books).getMatchLabels()).isEqualTo(Map.of("app", "books"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -256,9 +256,12 @@ class PolicyReaderTest {
     void aSelectorThatTheApiServerDoesNotTakeIsRefusedAndItsWorkloadStaysATarget(String selector, String message) {
         Policy policy = rollout(selector);
 
-        assertThat(policy.errors()).singleElement().asString().startsWith("spec.targetRefs[0].selector." + message);
-        assertThat(policy.targets()).containsExactly(new Workload("shop", "Rollout", "books"));
-        assertThat(policy.selectors()).isEmpty();
+        assertThat(policy.validation().errors())
+                .singleElement()
+                .asString()
+                .startsWith("spec.targetRefs[0].selector." + message);
+        assertThat(policy.targets().workloads()).containsExactly(new Workload("shop", "Rollout", "books"));
+        assertThat(policy.targets().selectors()).isEmpty();
     }
 
     @ParameterizedTest
@@ -268,8 +271,8 @@ class PolicyReaderTest {
                 "matchExpressions: [{key: app, operator: NotIn, values: [a, b]}, {key: x, operator: DoesNotExist}]"
             })
     void aSelectorThatTheApiServerTakesIsTaken(String selector) {
-        assertThat(rollout(selector).errors()).isEmpty();
-        assertThat(rollout(selector).selectors()).hasSize(1);
+        assertThat(rollout(selector).validation().errors()).isEmpty();
+        assertThat(rollout(selector).targets().selectors()).hasSize(1);
     }
 
     private static Policy rollout(String selector) {
@@ -290,6 +293,6 @@ class PolicyReaderTest {
                 "{clusterRef: {name: shop}, targetRefs: [{kind: Deployment, name: %s}], keyPrefix: 'c:', caches: {c: {ttl: 1h}}}"
                         .formatted(name));
 
-        assertThat(policy.errors()).singleElement().asString().contains("at most 226");
+        assertThat(policy.validation().errors()).singleElement().asString().contains("at most 226");
     }
 }

@@ -7,7 +7,7 @@ import static io.redtier.operator.policy.rules.Given.cache;
 import static io.redtier.operator.policy.rules.Given.cachePolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class PolicyValidatorTest {
         assertRejected(
                 resolution,
                 "shop/a-young",
-                Reason.CONFLICTED,
+                Accepted.CONFLICTED,
                 "spec.caches.products: the older CachePolicy shop/z-old already uses this name for"
                         + " Deployment shop/catalog; rename");
         assertThat(resolution.document().orElseThrow().caches().get("products").policy())
@@ -48,7 +48,8 @@ class PolicyValidatorTest {
                 .with(cache("shop/a", 1, "a:", "products"))
                 .resolve();
 
-        assertRejected(resolution, "shop/b", Reason.CONFLICTED, "the older CachePolicy shop/a already uses this name");
+        assertRejected(
+                resolution, "shop/b", Accepted.CONFLICTED, "the older CachePolicy shop/a already uses this name");
     }
 
     @Test
@@ -63,7 +64,7 @@ class PolicyValidatorTest {
             assertRejected(
                     resolution,
                     "shop/mine",
-                    Reason.CONFLICTED,
+                    Accepted.CONFLICTED,
                     "spec.keyPrefix: \"" + prefix + "\" overlaps \"catalog:\" of the older CachePolicy shop/theirs on"
                             + " RedisCluster shop/shop");
             assertThat(resolution.document()).isEmpty();
@@ -109,7 +110,7 @@ class PolicyValidatorTest {
             assertRejected(
                     taker,
                     "shop/older",
-                    Reason.CONFLICTED,
+                    Accepted.CONFLICTED,
                     "spec.keyPrefix: \"" + prefix
                             + "\" overlaps \"theirs:\" of CachePolicy shop/theirs, which is already using it on"
                             + " RedisCluster shop/shop");
@@ -135,7 +136,8 @@ class PolicyValidatorTest {
                 .stranger(cache("shop/theirs", 2, "", "c"))
                 .resolve();
 
-        assertRejected(taker, "shop/older", Reason.CONFLICTED, "of CachePolicy shop/theirs, which is already using it");
+        assertRejected(
+                taker, "shop/older", Accepted.CONFLICTED, "of CachePolicy shop/theirs, which is already using it");
     }
 
     @Test
@@ -201,7 +203,7 @@ class PolicyValidatorTest {
                 assertRejected(
                         resolution,
                         "shop/catalog",
-                        Reason.NOT_ALLOWED,
+                        Accepted.NOT_ALLOWED,
                         "spec.clusterRef: no RedisCluster redis/shared allows policies from namespace shop");
             }
         }
@@ -229,7 +231,8 @@ class PolicyValidatorTest {
         for (Given conflict :
                 List.of(shared(guest).stranger(theirs), shared(guest).holder(theirs))) {
             Resolution resolution = conflict.resolve();
-            assertRejected(resolution, "shop/catalog", Reason.CONFLICTED, "overlaps a prefix of another namespace on");
+            assertRejected(
+                    resolution, "shop/catalog", Accepted.CONFLICTED, "overlaps a prefix of another namespace on");
             assertThat(message(resolution)).doesNotContain("plans");
         }
     }
@@ -251,7 +254,7 @@ class PolicyValidatorTest {
                         .with(cache("shop/catalog", 1, "catalog:", "products"))
                         .resolve(),
                 "shop/catalog",
-                Reason.CLUSTER_NOT_FOUND,
+                Accepted.CLUSTER_NOT_FOUND,
                 "spec.clusterRef: RedisCluster shop/shop does not exist");
         assertRejected(
                 Given.catalog()
@@ -260,7 +263,7 @@ class PolicyValidatorTest {
                         .with(cache("shop/catalog", 1, "catalog:", "products"))
                         .resolve(),
                 "shop/catalog",
-                Reason.TARGET_NOT_FOUND,
+                Accepted.TARGET_NOT_FOUND,
                 "spec.targetRefs: Deployment shop/catalog does not exist");
     }
 

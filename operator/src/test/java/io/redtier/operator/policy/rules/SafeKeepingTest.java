@@ -7,7 +7,7 @@ import static io.redtier.operator.policy.rules.Given.cachePolicy;
 import static io.redtier.operator.policy.rules.Given.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import org.junit.jupiter.api.Test;
 
 /** What must not be lost needs a RedisCluster that keeps it. */
@@ -30,7 +30,7 @@ class SafeKeepingTest {
         assertRejected(
                 resolution,
                 "shop/pay",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.locks.payment: RedisCluster shop/shop has memory policy volatile-ttl and may evict"
                         + " a held lock; set the policy to noeviction");
     }
@@ -63,7 +63,7 @@ class SafeKeepingTest {
         assertRejected(
                 resolution,
                 "shop/pay",
-                Reason.INVALID,
+                Accepted.INVALID,
                 "spec.locks.payment.minReplicasAcked: 1 is more than the 0 replicas of RedisCluster"
                         + " shop/shop, so the lock could never be acquired; set it to at most 0, or raise its"
                         + " spec.replicas");
@@ -84,14 +84,14 @@ class SafeKeepingTest {
                         .with(mail)
                         .resolve(),
                 "shop/mail",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.queues.outbox: RedisCluster shop/shop has memory policy allkeys-lru and may evict"
                         + " jobs; set the policy to noeviction, or point the clusterRef of the queue to a Redis"
                         + " with noeviction");
         assertRejected(
                 Given.catalog().safeCluster().with(mail).resolve(),
                 "shop/mail",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.queues.outbox: RedisCluster shop/shop loses jobs when its pods restart; point the"
                         + " clusterRef of the queue to a RedisCluster with persistence.mode AppendOnly and"
                         + " memory.policy noeviction");
@@ -117,14 +117,14 @@ class SafeKeepingTest {
                         .with(policy)
                         .resolve(),
                 "shop/views",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.caches.counts: RedisCluster shop/shop has memory policy allkeys-lfu and may evict"
                         + " pending write-behind changes; set the policy to noeviction, or point the clusterRef of"
                         + " the cache to a Redis with noeviction");
         assertRejected(
                 Given.catalog().safeCluster().with(policy).resolve(),
                 "shop/views",
-                Reason.UNSAFE_EVICTION,
+                Accepted.UNSAFE_EVICTION,
                 "spec.caches.counts: RedisCluster shop/shop loses pending write-behind changes when its"
                         + " pods restart; point the clusterRef of the cache to a RedisCluster with"
                         + " persistence.mode AppendOnly and memory.policy noeviction");

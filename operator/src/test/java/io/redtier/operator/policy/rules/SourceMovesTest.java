@@ -6,7 +6,7 @@ import static io.redtier.operator.policy.rules.Expectations.inForce;
 import static io.redtier.operator.policy.rules.Given.cachePolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.Map;
@@ -32,7 +32,8 @@ class SourceMovesTest {
     void theDocumentStaysUnchangedUntilThePromotion(String phase) {
         Resolution waiting = moveAll(both(phase), before);
 
-        assertRejected(waiting, "shop/pay", Reason.WAITING_FOR_PROMOTION, "RedisCluster shop/copy is a read-only copy");
+        assertRejected(
+                waiting, "shop/pay", Accepted.WAITING_FOR_PROMOTION, "RedisCluster shop/copy is a read-only copy");
         assertThat(waiting.document()).isEqualTo(before.document());
     }
 
@@ -43,8 +44,8 @@ class SourceMovesTest {
                 .with(policy("pay", COPY, "locks: {payment: {lease: 10s, minReplicasAcked: 5}}"))
                 .resolve();
 
-        assertRejected(resolution, "shop/read", Reason.WAITING_FOR_PROMOTION, "when it is promoted");
-        assertRejected(resolution, "shop/pay", Reason.INVALID, "minReplicasAcked");
+        assertRejected(resolution, "shop/read", Accepted.WAITING_FOR_PROMOTION, "when it is promoted");
+        assertRejected(resolution, "shop/pay", Accepted.INVALID, "minReplicasAcked");
         assertThat(resolution.document()).isEmpty();
     }
 
@@ -72,7 +73,7 @@ class SourceMovesTest {
                 .published(onSource)
                 .resolve();
 
-        assertRejected(partly, "shop/pay", Reason.SOURCE_STILL_IN_USE, "CachePolicy shop/read still uses");
+        assertRejected(partly, "shop/pay", Accepted.SOURCE_STILL_IN_USE, "CachePolicy shop/read still uses");
         assertThat(partly.document()).isEqualTo(onSource.document());
     }
 
@@ -84,7 +85,7 @@ class SourceMovesTest {
                 .published(before)
                 .resolve();
 
-        assertRejected(partly, "shop/pay", Reason.SOURCE_STILL_IN_USE, "CachePolicy shop/read still uses");
+        assertRejected(partly, "shop/pay", Accepted.SOURCE_STILL_IN_USE, "CachePolicy shop/read still uses");
         assertThat(inForce(partly, "shop/pay")).isEqualTo(InForce.EARLIER);
     }
 

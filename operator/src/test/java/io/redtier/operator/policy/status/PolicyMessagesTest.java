@@ -9,6 +9,7 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.routes.NamespaceRoutes;
 import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.KeyPrefixOwnership;
@@ -16,6 +17,7 @@ import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyReader;
 import io.redtier.operator.policy.rules.Resolution;
 import io.redtier.operator.policy.rules.WorkloadInputs;
+import io.redtier.operator.policy.rules.WorkloadInputs.Presence;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.webhook.InjectedPod;
 import io.redtier.operator.webhook.SidecarBypassCheck;
@@ -170,13 +172,13 @@ class PolicyMessagesTest {
         Resolution resolution = new KeyPrefixOwnership()
                 .decide(new WorkloadInputs(
                         names.target(),
-                        exists,
-                        Set.of(),
+                        new Presence(exists, Set.of()),
                         policies,
                         cluster.map(facts -> Map.of(facts.id(), facts)).orElse(Map.of()),
                         policies,
                         Map.of(),
-                        null));
+                        null,
+                        NamespaceRoutes.NONE));
         return new PublishResult(
                 names.target(), resolution.decisions(), resolution.document(), Map.of(), Optional.empty());
     }

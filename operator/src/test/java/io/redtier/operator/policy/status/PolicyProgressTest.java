@@ -1,12 +1,13 @@
 package io.redtier.operator.policy.status;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
+import static io.redtier.operator.status.TestConditions.isFalse;
+import static io.redtier.operator.status.TestConditions.isTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.operator.status.ArgoCdHealth;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
+import io.redtier.operator.status.GitOpsConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ class PolicyProgressTest {
                 rejection == null ? isTrue("Accepted", "Accepted", "") : isFalse("Accepted", rejection, "rejected"),
                 new StatusCondition("Enforced", enforced, "Any", "instances")));
 
-        Optional<StatusCondition> summary = PolicyProgress.condition(conditions.get(0), conditions.get(1));
+        Optional<StatusCondition> summary = GitOpsConditions.ofPolicy(conditions);
         summary.ifPresent(conditions::add);
 
         assertThat(summary.map(StatusCondition::type)).isEqualTo(Optional.ofNullable(flux));

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ConditionDetail;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.rules.Acceptance;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.EmptyRequest;
 import io.redtier.operator.policy.rules.Policy;
@@ -19,6 +20,7 @@ import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.operator.policy.rules.Resolution.Decision;
 import io.redtier.operator.policy.rules.Resolution.InForce;
+import io.redtier.operator.policy.rules.Targets;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
@@ -40,24 +42,16 @@ public final class PolicyStatusSamples {
     public static final Workload STORE = new Workload("shop", "StatefulSet", "a-store");
     public static final Policy POLICY = new Policy(
             new PolicyId(PolicyKind.CACHE, "shop", "catalog"),
-            "uid",
-            5,
-            NOW,
-            false,
-            List.of(CATALOG, STORE),
-            Map.of(),
-            true,
-            "catalog:",
+            new Policy.Metadata("uid", 5, NOW, false),
+            new Targets(List.of(CATALOG, STORE), Map.of()),
+            Attachment.NONE,
             List.of(new ClusterUse("spec.clusterRef", CLUSTER, Purpose.DEFAULT)),
             PolicyPart.EMPTY,
-            Reason.ACCEPTED,
-            List.of(),
-            List.of(),
-            false,
-            EmptyRequest.NONE);
+            new Policy.Validation(Accepted.ACCEPTED, List.of(), List.of()),
+            new Policy.Options(true, "catalog:", false, EmptyRequest.NONE, ""));
     static final String REVISION = document(CATALOG).revision();
     static final Acceptance ACCEPTED = Acceptance.accepted(List.of());
-    static final Acceptance CONFLICTED = Acceptance.rejected(Reason.CONFLICTED, "spec.caches.x: taken");
+    static final Acceptance CONFLICTED = Acceptance.rejected(Accepted.CONFLICTED, "spec.caches.x: taken");
 
     private PolicyStatusSamples() {}
 

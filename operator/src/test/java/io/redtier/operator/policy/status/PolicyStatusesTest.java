@@ -18,6 +18,7 @@ import static io.redtier.operator.policy.status.PolicyStatusSamples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.rules.ClusterId;
@@ -125,7 +126,7 @@ class PolicyStatusesTest {
                     assertThat(condition.getReason()).isEqualTo("NotYetLoaded");
                     assertThat(condition.getMessage()).contains("1 of 2 instances", "a runs generation 3");
                 });
-        before.setObservedGeneration(POLICY.generation() - 1);
+        before.setObservedGeneration(POLICY.metadata().generation() - 1);
         assertThat(PolicyStatuses.of(POLICY, List.of(second), Map.of(), List.of(), before, NOW)
                         .getRevision())
                 .as("a change of its own is")
@@ -169,8 +170,8 @@ class PolicyStatusesTest {
                 List.of(result),
                 Map.of(),
                 List.of(
-                        new SidecarBypassCheck("TargetPortIsNumber", "Service shop/a: no"),
-                        new SidecarBypassCheck("NotInjected", "pods: no")),
+                        new SidecarBypassCheck(NotIntercepted.TARGET_PORT_IS_NUMBER, "Service shop/a: no"),
+                        new SidecarBypassCheck(NotIntercepted.NOT_INJECTED, "pods: no")),
                 null,
                 NOW);
 

@@ -2,16 +2,18 @@ package io.redtier.operator.policy.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.LimitStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.operator.policy.rules.Acceptance.Reason;
+import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.rules.EmptyRequest;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.operator.policy.rules.Targets;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
 import io.redtier.runtime.document.LimitEntry;
@@ -102,21 +104,13 @@ public class RecentActivityTest {
     private static Policy policy(boolean topKeys) {
         return new Policy(
                 LIMITS,
-                "uid",
-                1,
-                NOW,
-                false,
-                List.of(),
-                Map.of(),
-                topKeys,
-                null,
+                new Policy.Metadata("uid", 1, NOW, false),
+                new Targets(List.of(), Map.of()),
+                Attachment.NONE,
                 List.of(),
                 PolicyPart.EMPTY,
-                Reason.ACCEPTED,
-                List.of(),
-                List.of(),
-                false,
-                EmptyRequest.NONE);
+                new Policy.Validation(Accepted.ACCEPTED, List.of(), List.of()),
+                new Policy.Options(topKeys, null, false, EmptyRequest.NONE, ""));
     }
 
     private static PolicyStatus show(Policy policy, PolicyStatus before, Instant now, InstanceReport... reports) {

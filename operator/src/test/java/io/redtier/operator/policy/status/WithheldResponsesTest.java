@@ -46,7 +46,7 @@ class WithheldResponsesTest {
 
     /** @param withheld in the last minute, by the cache of pages */
     private static PolicyStatus status(Policy policy, long withheld, PolicyStatus before) {
-        assertThat(policy.errors()).isEmpty();
+        assertThat(policy.validation().errors()).isEmpty();
         PolicyDocument document = PolicyDocument.of(
                         HELLO, Map.of(), policy.part().caches(), Map.of(), Map.of())
                 .withGeneration(1);

@@ -7,10 +7,12 @@ import static io.redtier.operator.policy.status.PolicyStatusSamples.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyIndex;
 import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.operator.policy.rules.Targets;
 import io.redtier.operator.policy.status.PolicyStatusSamples;
 import io.redtier.operator.policy.watch.RecentResults.Attempt;
 import java.time.Duration;
@@ -31,7 +33,8 @@ class RecentResultsTest {
     void anotherPolicyGetsTheResultAndComesAgainWithTheFirst() {
         publish(VERIFY, POLICY, OTHER);
 
-        assertThat(results.find(CATALOG, OTHER, NOW.plusSeconds(1)).flatMap(PublishResult::again))
+        assertThat(results.find(CATALOG, OTHER, NOW.plusSeconds(1))
+                        .flatMap(result -> result.recheck().after()))
                 .contains(Duration.ofMillis(29_001));
         assertThat(results.find(STORE, OTHER, NOW)).isEmpty();
     }
@@ -116,20 +119,12 @@ class RecentResultsTest {
     private static Policy policy(String name, long generation) {
         return new Policy(
                 new PolicyId(PolicyKind.CACHE, "shop", name),
-                name,
-                generation,
-                NOW,
-                false,
-                List.of(CATALOG),
-                Map.of(),
-                true,
-                name + ":",
+                new Policy.Metadata(name, generation, NOW, false),
+                new Targets(List.of(CATALOG), Map.of()),
+                Attachment.NONE,
                 POLICY.uses(),
                 POLICY.part(),
-                POLICY.refusal(),
-                List.of(),
-                List.of(),
-                false,
-                POLICY.emptyRequest());
+                new Policy.Validation(POLICY.validation().refusal(), List.of(), List.of()),
+                new Policy.Options(true, name + ":", false, POLICY.options().emptyRequest(), ""));
     }
 }

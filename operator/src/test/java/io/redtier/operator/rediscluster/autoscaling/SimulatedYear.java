@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.autoscaling;
 
+import io.redtier.operator.rediscluster.chaos.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -16,7 +17,7 @@ final class SimulatedYear {
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
     private static final int STEP_SECONDS = 15;
     private static final Duration CALM = Duration.ofMinutes(30);
-    private static final long STEPS = Duration.ofDays(365).toSeconds() / STEP_SECONDS;
+    private static final long STEPS = Duration.ofDays(Tier.isFull() ? 365 : 42).toSeconds() / STEP_SECONDS;
     private static final int DAY = (int) Duration.ofDays(1).toSeconds();
     private static final int HOUR = 3600;
 

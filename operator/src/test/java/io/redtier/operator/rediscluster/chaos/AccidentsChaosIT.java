@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>A seed fixes the choices, but not the timing of the servers. {@code -Daccidents.servers=3,17} selects seeds.
  */
 @ExtendWith(Arena.Provider.class)
+@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
 class AccidentsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(AccidentsChaosIT.class);
@@ -44,7 +45,6 @@ class AccidentsChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void survivesRandomSequences() {
         Queue<Integer> seeds = new ConcurrentLinkedQueue<>(seeds());
         List<String> failures = new CopyOnWriteArrayList<>();

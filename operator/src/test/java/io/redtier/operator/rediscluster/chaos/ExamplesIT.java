@@ -38,6 +38,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ExamplesIT {
 
     private static final Path FOLDER = Path.of("../crds/examples");
+
+    /** The examples of the default run. ExamplesTogetherMockTest covers the policies of the others. */
+    private static final Set<String> QUICK = Set.of("shop.yaml", "rediscluster-openshift.yaml");
+
     private static final Pattern SECRET =
             Pattern.compile("(?m)^# +kubectl create secret generic (\\S+) -n (\\S+) --from-literal=(\\S+)=<password>$");
 
@@ -55,7 +59,7 @@ class ExamplesIT {
         List<List<HasMetadata>> examples = new ArrayList<>();
         for (Path file : files()) {
             String text = Files.readString(file);
-            if (text.contains("valkey/valkey:") && !ServerLine.VALKEY_8_0.isHere()) {
+            if (text.contains("server: Valkey") && !ServerLine.VALKEY_8_0.isHere()) {
                 continue; // The machine has none; ./redtier test fetches it on Debian.
             }
             if (text.contains("kind: ExternalRedis\n")) {
@@ -109,7 +113,10 @@ class ExamplesIT {
 
     private static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
-            return files.sorted().toList();
+            return files.filter(file ->
+                            Tier.isFull() || QUICK.contains(file.getFileName().toString()))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -13,10 +13,12 @@ import io.redtier.operator.rediscluster.ClusterUnderTest;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Another operator gets the Lease while this one runs, and gives it back. */
 @ExtendWith(Arena.Provider.class)
+@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
 class LeaseChaosIT {
 
     private static final String NAMESPACE = "kube-node-lease";

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
 /**
  * Each supported server in each mode, while clients write: it takes the place of the line before it, is scaled, and survives the loss of its
- * primary. The table of docs/versions.md is made from it.
+ * primary. The table of docs/versions.md is made from it. The system properties {@code versions.servers} and
+ * {@code versions.modes} select a part, as regular expressions such as {@code REDIS_8_8|VALKEY_9_1} and {@code Sentinel}.
  */
 @ExtendWith(Arena.Provider.class)
 @EnabledIfSystemProperty(
@@ -49,9 +49,45 @@ class VersionsIT {
 
     /** The quickest mode first, and the latest server, of which the least is known. */
     static Stream<Arguments> everyServerInEachMode() {
-        return Stream.of(Mode.values()).flatMap(mode -> Stream.of(ServerLine.values())
-                .sorted(Comparator.reverseOrder())
-                .map(server -> Arguments.of(server, mode)));
+        return Stream.of(Mode.values())
+                .filter(mode -> mode.name().matches(System.getProperty("versions.modes", ".*")))
+                .flatMap(mode -> servers().map(server -> Arguments.of(server, mode)));
+    }
+
+    static Stream<ServerLine> servers() {
+        return Stream.of(ServerLine.values())
+                .filter(server -> server.name().matches(System.getProperty("versions.servers", ".*")))
+                .sorted(Comparator.reverseOrder());
+    }
+
+    /** The sentinels would wait longer than this test does, unless the operator lowers downAfter. */
+    @ParameterizedTest
+    @MethodSource("servers")
+    void failsOverAfterACrashWithoutWaitingForDownAfter(ServerLine server) {
+        server.assumeHere();
+        String name = "fast-" + server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
+        String spec = spec(server, Mode.Sentinel).replace("downAfter: 5s", "downAfter: 240s");
+        try (ClusterUnderTest shop = arena.shop(name, Mode.Sentinel, spec)) {
+            shop.awaitHealthy();
+            awaitSetting(shop, "num-slaves", "2");
+            shop.write(100, 2);
+            NodeStatus killed = Mode.primary(shop);
+
+            arena.faults().kill(shop.namespace(), killed.getPod());
+            CrashChaosIT.awaitReplaced(shop, killed);
+
+            shop.awaitEvents("FailoverStarted");
+            shop.awaitHealthy();
+            shop.awaitData(100);
+            awaitSetting(shop, "down-after-milliseconds", "240000");
+        }
+    }
+
+    private static void awaitSetting(ClusterUnderTest shop, String field, String value) {
+        await("the sentinels have " + field + " " + value)
+                .atMost(ClusterUnderTest.PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(DownAfterChaosIT.settings(shop, field)).containsOnly(value));
     }
 
     @ParameterizedTest
@@ -73,6 +109,7 @@ class VersionsIT {
             assertThat(shop.status().getNodes())
                     .extracting(NodeStatus::getVersion)
                     .allMatch(version -> version.startsWith(server.version() + "."));
+            assertThat(server.toString()).startsWith(shop.status().getServer() + " ");
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");
             shop.awaitCondition("UsersApplied", "True", "Applied");
 
@@ -83,11 +120,11 @@ class VersionsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(ServerLine.class)
+    @MethodSource("servers")
     void backsUpAndRestoresEveryDataType(ServerLine server) {
         server.assumeHere();
         String name = "backup-" + server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
-        String spec = Mode.Standalone.inMemory().replace("version: \"7.0\"", "image: \"" + server.image() + "\"");
+        String spec = Mode.Standalone.inMemory().replace("version: \"7.0\"", server.spec());
         try (ClusterUnderTest shop = arena.shop(name, Mode.Standalone, spec)) {
             shop.awaitHealthy();
             try (Jedis jedis = shop.connect("shop")) {
@@ -136,8 +173,7 @@ class VersionsIT {
 
     /** With directives of which a running server takes one and only a start the other. */
     private static String spec(ServerLine server, Mode mode) {
-        return mode.onDisk().replace("version: \"7.0\"", "image: \"" + server.image() + "\"")
-                + "config: {hz: \"20\", databases: \"1\"}\n";
+        return mode.onDisk().replace("version: \"7.0\"", server.spec()) + "config: {hz: \"20\", databases: \"1\"}\n";
     }
 
     private static void record(VersionsTable.Line line) {

@@ -17,8 +17,8 @@ final class VersionsTable {
     static final String END = "<!-- end of what ./redtier test --versions writes -->";
 
     private static final String HEAD = """
-            | server | mode | upgrade | scaled | primary killed | acknowledged | lost | errors |
-            |---|---|---|---|---|---|---|---|
+            | server | mode | upgrade | scaled | acknowledged | lost | errors |
+            |---|---|---|---|---|---|---|
             """;
 
     private VersionsTable() {}
@@ -39,7 +39,6 @@ final class VersionsTable {
             Mode mode,
             String upgrade,
             String scaled,
-            String killed,
             int acknowledged,
             int lost,
             int errors) {
@@ -54,7 +53,6 @@ final class VersionsTable {
                     mode,
                     upgraded == null ? "" : "from " + server.before().orElseThrow() + ": " + pause(upgraded),
                     scaled == null ? "" : pause(scaled),
-                    pause(killed),
                     all.stream().mapToInt(Result::acknowledged).sum(),
                     all.stream().mapToInt(Result::lost).sum(),
                     all.stream().mapToInt(Result::errors).sum());
@@ -87,7 +85,7 @@ final class VersionsTable {
     private static String row(Line line) {
         String family = line.server().toString().split(" ", 2)[0];
         return "| " + family + " " + line.version() + " | " + line.mode() + " | " + line.upgrade() + " | "
-                + line.scaled() + " | " + line.killed() + " | " + line.acknowledged() + " | " + line.lost() + " | "
+                + line.scaled() + " | " + line.acknowledged() + " | " + line.lost() + " | "
                 + line.errors() + " |\n";
     }
 }

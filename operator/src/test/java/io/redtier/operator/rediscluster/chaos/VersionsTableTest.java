@@ -28,10 +28,10 @@ class VersionsTableTest {
                         VersionsTable.Line.of(ServerLine.VALKEY_9_1, "9.1.2", Mode.Sentinel, well, well, well)));
 
         assertThat(document).startsWith("before\n").endsWith("\nafter\n").doesNotContain("old");
-        assertThat(document.lines().filter(line -> line.contains("1.2 s")))
+        assertThat(document.lines().filter(line -> line.startsWith("| Redis") || line.startsWith("| Valkey")))
                 .containsExactly(
-                        "| Redis 7.0.15 | Standalone |  |  | 1.2 s | 100 | 2 | 3 |",
-                        "| Valkey 9.1.2 | Sentinel | from Valkey 8.0: 1.2 s | 1.2 s | 1.2 s | 300 | 0 | 9 |");
+                        "| Redis 7.0.15 | Standalone |  |  | 100 | 2 | 3 |",
+                        "| Valkey 9.1.2 | Sentinel | from Valkey 8.0: 1.2 s | 1.2 s | 300 | 0 | 9 |");
     }
 
     /** What ./redtier test --versions ends with. */

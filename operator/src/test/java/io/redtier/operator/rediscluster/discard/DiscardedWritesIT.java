@@ -185,8 +185,7 @@ class DiscardedWritesIT {
     }
 
     private NodeView view(int ordinal, State state, Data data) {
-        return new NodeView(
-                "shop-" + ordinal, ordinal, "u" + ordinal, pods.ip("shop-" + ordinal), state, false, "", data);
+        return new NodeView("shop-" + ordinal, "u" + ordinal, pods.ip("shop-" + ordinal), state, false, "", data);
     }
 
     private static Data data(Jedis node) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.MaintenanceWindowSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RestoredStatus;
 import io.redtier.operator.rediscluster.ObservedNodes;
@@ -56,7 +57,7 @@ class MaintenanceStepTest {
 
     private Maintenance begin() {
         EffectiveSpec spec = EffectiveSpec.resolve(cluster, Optional.empty(), NOW, context);
-        spec.applyTo(cluster);
+        cluster.setSpec(spec.override(cluster.getSpec()));
         return spec.maintenance();
     }
 
@@ -77,6 +78,21 @@ class MaintenanceStepTest {
     }
 
     @Test
+    void theEffectiveSpecIsACopyOfTheWrittenSpec() {
+        RedisClusterSpec written = cluster.getSpec();
+        assertThat(EffectiveSpec.resolve(cluster, Optional.empty(), NOW, context)
+                        .override(written))
+                .isSameAs(written);
+
+        written.setShards(5);
+        RedisClusterSpec effective =
+                EffectiveSpec.resolve(cluster, Optional.empty(), NOW, context).override(written);
+
+        assertThat(effective.getShards()).isEqualTo(3);
+        assertThat(written.getShards()).isEqualTo(5);
+    }
+
+    @Test
     void onlyTheShardsThatARestoreAskedForDoNotWait() {
         restored(4);
         cluster.getSpec().setShards(4);
@@ -90,8 +106,8 @@ class MaintenanceStepTest {
     @Test
     void aSwitchoverAndTheRestartOfAReadyPodWaitButRepairsDoNot() {
         MaintenanceWindow window = begin().window();
-        RollingPod ready = new RollingPod("shop-1", 1, "1", false, true, false, NOW, Optional.empty(), true);
-        RollingPod unready = new RollingPod("shop-1", 1, "1", false, false, false, NOW, Optional.empty(), true);
+        RollingPod ready = new RollingPod("shop-1", "1", false, true, false, NOW, Optional.empty(), true);
+        RollingPod unready = new RollingPod("shop-1", "1", false, false, false, NOW, Optional.empty(), true);
 
         assertThat(window.holds(new Restart(ready, "outdated"))).isTrue();
         assertThat(window.holds(new Switchover(ObservedNodes.primary(0), List.of(), null, "outdated")))

@@ -3,8 +3,10 @@ package io.redtier.operator.rediscluster.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
+import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Election;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
 import java.time.Clock;
@@ -58,8 +60,7 @@ class FailoverCooldownTest {
     }
 
     private static ShardNode node(String pod, int ordinal, String id) {
-        NodeView view =
-                new NodeView(pod, ordinal, "u", "10.0.0." + ordinal, NodeView.State.UP, false, "", NodeView.Data.NONE);
-        return new ShardNode(view, "", "", "", id, "", 0, 0, true, NodeMemory.NONE, List.of());
+        NodeView view = new NodeView(pod, "u", "10.0.0." + ordinal, NodeView.State.UP, false, "", NodeView.Data.NONE);
+        return new ShardNode(view, PodPlacement.NONE, id, "", new Vitals(0, 0, true, NodeMemory.NONE), List.of());
     }
 }

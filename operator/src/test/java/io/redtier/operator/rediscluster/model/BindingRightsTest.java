@@ -2,13 +2,14 @@ package io.redtier.operator.rediscluster.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BindingUser;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class BindingRightsTest {
 
-    private static final StatusCondition READY = StatusCondition.isTrue("Ready", "Serving", "shop-0 takes writes");
+    private static final StatusCondition READY = TestConditions.isTrue("Ready", "Serving", "shop-0 takes writes");
     private static final Optional<String> NO_SECRET = Optional.empty();
     private static final Optional<String> CLIENT = Optional.of(ClientUser.NAME);
     private static final Optional<String> DEFAULT = Optional.of("default");

@@ -2,13 +2,14 @@ package io.redtier.operator.rediscluster.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.resources.RedisStatefulSet;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ class IsolationFencingTest {
     }
 
     private void writeStatus(Optional<StatusCondition> fencing) {
-        List<StatusCondition> conditions = new ArrayList<>(List.of(StatusCondition.isTrue("Ready", "Serving", "")));
+        List<StatusCondition> conditions = new ArrayList<>(List.of(TestConditions.isTrue("Ready", "Serving", "")));
         fencing.ifPresent(conditions::add);
         cluster.setStatus(new RedisClusterStatus());
         cluster.getStatus().setConditions(Conditions.merge(null, conditions, 1L, Instant.EPOCH));

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import java.util.List;
@@ -24,7 +25,7 @@ class BlockingErrorsTest {
     void aForeignObjectUnderANameThatIsNeededIsNamed() {
         assertThat(nameConflict(conflict("services", "catalog"), service("other")))
                 .contains(new BlockingError(
-                        "NameTaken",
+                        ConfigurationApplied.NAME_TAKEN,
                         "a name that this RedisCluster needs is taken by an object that it does not own:"
                                 + " Service catalog in namespace shop. Delete or rename that object, or create the"
                                 + " RedisCluster under another name"));
@@ -98,7 +99,7 @@ class BlockingErrorsTest {
     void aRefusalIsToldInTheWordsOfTheApiServerOnce() {
         assertThat(BlockingErrors.refusal(List.of(invalid, answer(403, "exceeded quota: small"), invalid)))
                 .contains(new BlockingError(
-                        "ApplyRefused",
+                        ConfigurationApplied.APPLY_REFUSED,
                         "the API server rejected part of the spec (the rest is applied): StatefulSet.apps"
                                 + " \"cache\" is invalid: requests: must be less than or equal to memory limit;"
                                 + " exceeded quota: small. Correct the spec or the rule that forbids it; the operator"

@@ -6,11 +6,14 @@ import static io.redtier.operator.rediscluster.ObservedNodes.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
@@ -19,8 +22,6 @@ import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.status.ClusterConditions;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ class BrokenSentinelsTest {
 
     @Test
     void sentinelsThatCannotReachThePrimaryAreReplacedImmediately() {
-        assertThat(observe(2).whole()).isFalse();
+        assertThat(observe(2).health().whole()).isFalse();
         assertThat(steps(observe(2), CLOSED)).containsExactly("Restart shop-sentinel-0", "Restart shop-sentinel-1");
     }
 
@@ -75,7 +76,7 @@ class BrokenSentinelsTest {
                 Optional.empty(),
                 Optional.empty());
         return ClusterConditions.of(cluster, state, before).stream()
-                .filter(condition -> condition.type().equals(ClusterConditions.DEGRADED))
+                .filter(condition -> condition.type().equals("Degraded"))
                 .findFirst()
                 .orElseThrow();
     }
@@ -104,9 +105,8 @@ class BrokenSentinelsTest {
                                     watch.ip(),
                                     1,
                                     watch.settings(),
-                                    true,
+                                    new Suspicion(true, 60_000),
                                     false,
-                                    60_000,
                                     watch.sentinels(),
                                     watch.replicas(),
                                     Set.of()))));
@@ -123,8 +123,8 @@ class BrokenSentinelsTest {
                 "template",
                 true,
                 IntStream.range(0, 3)
-                        .mapToObj(i -> new RollingPod(
-                                name + "-" + i, i, "1", current, true, false, NOW, Optional.empty(), true))
+                        .mapToObj(i ->
+                                new RollingPod(name + "-" + i, "1", current, true, false, NOW, Optional.empty(), true))
                         .toList());
     }
 }

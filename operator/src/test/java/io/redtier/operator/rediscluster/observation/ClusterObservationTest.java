@@ -11,6 +11,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
@@ -52,7 +53,7 @@ class ClusterObservationTest {
         ClusterObservation observation = look(0, OFFSET / 2, false, ALL);
 
         assertThat(handover(observation)).isEmpty();
-        assertThat(observation.groups().get(0).replicas())
+        assertThat(observation.topology().groups().get(0).replicas())
                 .as("it is no reason to do without")
                 .hasSize(3);
     }
@@ -63,13 +64,13 @@ class ClusterObservationTest {
 
         ClusterObservation unheard = look(3, OFFSET, false, ALL);
         assertThat(unheard.plan().steps()).as("a sentinel may still choose any").isEmpty();
-        assertThat(unheard.dataPods()).isEqualTo(4);
-        assertThat(unheard.whole()).isFalse();
+        assertThat(unheard.topology().dataPods()).isEqualTo(4);
+        assertThat(unheard.health().whole()).isFalse();
 
         assertThat(look(3, OFFSET, false, Set.of("10.0.0.0", "10.0.0.1")).plan().steps())
                 .extracting(Step::describe)
                 .containsExactly("Failover from shop-3");
-        assertThat(look(0, OFFSET, false, ALL).dataPods()).isEqualTo(2);
+        assertThat(look(0, OFFSET, false, ALL).topology().dataPods()).isEqualTo(2);
     }
 
     @Test
@@ -96,7 +97,13 @@ class ClusterObservationTest {
     }
 
     private static Optional<String> handover(ClusterObservation observation) {
-        return observation.groups().get(0).handover().apply("a reason").map(Step::describe);
+        return observation
+                .topology()
+                .groups()
+                .get(0)
+                .handover()
+                .apply("a reason")
+                .map(Step::describe);
     }
 
     /**
@@ -111,7 +118,6 @@ class ClusterObservationTest {
                     long has = i == primary ? OFFSET : offset;
                     return new NodeView(
                             "shop-" + i,
-                            i,
                             "u" + i,
                             "10.0.0." + i,
                             State.UP,
@@ -132,9 +138,8 @@ class ClusterObservationTest {
                                 "10.0.0." + primary,
                                 1,
                                 ClusterSpec.topology(cluster).settings(),
-                                false,
+                                Suspicion.NONE,
                                 failingOver && i == 1,
-                                0,
                                 without(Set.of("10.0.1.0", "10.0.1.1", "10.0.1.2"), "10.0.1." + i),
                                 replicas,
                                 promoted))))

@@ -7,8 +7,11 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.Link;
+import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -61,7 +64,15 @@ class DataAtRiskTest {
     }
 
     private static NodeView node(State state, Role role, long keys, boolean unsaved) {
-        Data data = new Data(role, "h", "", 100, keys, "", false, "7.0.15", false, unsaved, false, 0);
-        return new NodeView("shop-0", 0, "u0", "10.0.0.0", state, false, "", data);
+        Data data = new Data(
+                role,
+                new Position("h", "", 100),
+                keys,
+                new Link("", false, false, 0),
+                "7.0.15",
+                unsaved,
+                false,
+                WriteProgress.UNKNOWN);
+        return new NodeView("shop-0", "u0", "10.0.0.0", state, false, "", data);
     }
 }

@@ -59,7 +59,6 @@ class VolumeReplacementTest {
         assertThat(steps(plan(List.of(primary(0)), 0))).containsExactly("Restart shop-0");
         NodeView successor = new NodeView(
                 "shop-0",
-                0,
                 "new",
                 "10.0.0.0",
                 State.UP,
@@ -76,7 +75,7 @@ class VolumeReplacementTest {
         Result result = plan(List.of(primary(0)), 0);
 
         assertThat(steps(result)).isEmpty();
-        assertThat(result.problem().orElseThrow().reason()).isEqualTo("ClaimDeleted");
+        assertThat(result.problem().orElseThrow().reason().name()).isEqualTo("ClaimDeleted");
         assertThat(result.observation().approvalNeeded()).isEmpty();
     }
 
@@ -132,7 +131,7 @@ class VolumeReplacementTest {
     private RollingPod pod(NodeView node) {
         Optional<PodStartFailure> failure =
                 Optional.of(new PodStartFailure("CrashLoopBackOff", "", true)).filter(any -> !node.isUp());
-        return new RollingPod(node.pod(), node.ordinal(), "1", !rollingOut, node.isUp(), false, NOW, failure, false);
+        return new RollingPod(node.pod(), "1", !rollingOut, node.isUp(), false, NOW, failure, false);
     }
 
     private static PersistentVolumeClaim claim(int ordinal, boolean deleted) {

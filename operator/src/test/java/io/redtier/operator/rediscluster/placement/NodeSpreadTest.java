@@ -2,13 +2,14 @@ package io.redtier.operator.rediscluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -149,6 +150,7 @@ class NodeSpreadTest {
     }
 
     private static PodRef pod(String name, int ordinal, String node, String role, String shard) {
-        return new PodRef(name + "-" + ordinal, ordinal, "u" + ordinal, "", true, false, false, role, shard, node, "");
+        return new PodRef(
+                name + "-" + ordinal, "u" + ordinal, "", true, false, false, role, new PodPlacement(node, "", shard));
     }
 }

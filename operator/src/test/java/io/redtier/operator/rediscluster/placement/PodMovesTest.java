@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.NodeSpread.Group;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +34,13 @@ class PodMovesTest {
             String machine = machines.substring(i, i + 1);
             pods.add(new PodRef(
                     "shop-" + i,
-                    i,
                     "uid-" + i,
                     "10.0.0." + i,
                     true,
                     false,
                     false,
                     i == 0 ? "primary" : "replica",
-                    "",
-                    machine,
-                    ALL.getOrDefault(machine, "")));
+                    new PodPlacement(machine, ALL.getOrDefault(machine, ""), "")));
         }
 
         assertThat(new PodMoves(pods, ALL, (pod, node) -> true)

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.ManualClock;
@@ -20,6 +21,7 @@ import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.SpreadStep.Subject;
 import io.redtier.operator.rediscluster.plan.FailoverRequest;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
@@ -31,7 +33,6 @@ import io.redtier.operator.rediscluster.sharding.ModelSteps;
 import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
 import io.redtier.operator.rediscluster.sharding.ShardsSpec;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
-import io.redtier.operator.status.StatusCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -223,7 +224,7 @@ class SpreadStepMockTest {
                         node.node().ordinal(),
                         ownership.isPrimary(node),
                         String.valueOf(ownership.shardOf(node).orElseThrow().number()),
-                        node.machine()))
+                        node.placement().machine()))
                 .toList();
     }
 
@@ -234,8 +235,7 @@ class SpreadStepMockTest {
 
     private Optional<Step> next(RedisCluster cluster, List<PodRef> data, Optional<SlotOwnership> ownership) {
         List<RollingPod> rolling = data.stream()
-                .map(pod -> new RollingPod(
-                        pod.name(), pod.ordinal(), "1", true, true, false, Instant.EPOCH, Optional.empty(), false))
+                .map(pod -> new RollingPod(pod.name(), "1", true, true, false, Instant.EPOCH, Optional.empty(), false))
                 .toList();
         RollingSet set = new RollingSet("shop", data.size(), true, data.size(), "", false, rolling);
         List<Pod> objects = data.stream().map(this::object).toList();
@@ -307,6 +307,13 @@ class SpreadStepMockTest {
     private static PodRef pod(int ordinal, boolean primary, String shard, String node) {
         String role = primary ? Labels.PRIMARY : Labels.REPLICA;
         return new PodRef(
-                "shop-" + ordinal, ordinal, "uid-" + ordinal, "10.0.0.1", true, false, false, role, shard, node, "x");
+                "shop-" + ordinal,
+                "uid-" + ordinal,
+                "10.0.0.1",
+                true,
+                false,
+                false,
+                role,
+                new PodPlacement(node, "x", shard));
     }
 }

@@ -8,7 +8,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
-import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.redis.ConfigWriter.Taken;
@@ -286,6 +285,6 @@ class BusyNodeIT {
     }
 
     private static String reason(NodeView node) {
-        return node.issue().map(NodeIssue::reason).orElse("");
+        return node.issue().map(one -> one.reason().name()).orElse("");
     }
 }

@@ -10,7 +10,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +66,7 @@ class DamagedAofIT {
         }
         NodeView damaged = observe();
         assertThat(damaged.data().unsaved()).isTrue();
-        assertThat(damaged.issue().map(NodeIssue::reason)).contains("AofRewritePending");
+        assertThat(damaged.issue().map(one -> one.reason().name())).contains("AofRewritePending");
         pods.signal(POD, "STOP");
         assertThat(observe().data().unsaved()).as("while Redis hangs").isTrue();
         pods.signal(POD, "CONT");

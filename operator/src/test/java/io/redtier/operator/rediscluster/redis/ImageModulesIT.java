@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.redtier.crds.rediscluster.ModuleSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.Specs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +57,76 @@ class ImageModulesIT {
                     .contains("redisearch.so")
                     .doesNotContain("empty.so", "not-executable.so");
         }
+    }
+
+    @Test
+    void loadsTheModulesOfValkeyBundleOnlyOnce() throws Exception {
+        ServerLine.VALKEY_8_0.assumeHere();
+        install("valkey-modules");
+        try (LocalPods pods = new LocalPods(directory, withModules(null), ServerLine.VALKEY_8_0.path())) {
+            pods.start("shop-0");
+            assertThat(modules(pods, "shop-0")).contains("valkey-modules/redisearch.so");
+
+            pods.modules(install("copied"));
+            pods.start("shop-1");
+            assertThat(modules(pods, "shop-1")).contains("copied/redisearch.so").doesNotContain("valkey-modules");
+        }
+    }
+
+    @Test
+    void loadsTheModulesOfTheSpecWithTheirArguments() throws Exception {
+        String text = "a \"b\" \\n $(HOME) `id` * é\nport 0";
+        Path other = install("valkey-modules").resolve("other.so");
+        Files.writeString(other, "not in the spec, and not a module");
+        Files.setPosixFilePermissions(other, PosixFilePermissions.fromString("rwxr-xr-x"));
+        ModuleSpec search = module("redisearch");
+        search.setArgs(List.of("MINPREFIX", "5", "FRISOINI", text));
+        try (LocalPods pods = new LocalPods(directory, withModules(List.of(search)))) {
+            pods.start("shop-0");
+            assertThat(modules(pods, "shop-0")).contains("[MINPREFIX, 5, FRISOINI, " + text + "]");
+        }
+    }
+
+    @Test
+    void anEmptyListLoadsNoModule() throws Exception {
+        install("valkey-modules");
+        try (LocalPods pods = new LocalPods(directory, withModules(List.of()))) {
+            pods.start("shop-0");
+            assertThat(modules(pods, "shop-0")).isEqualTo("[]");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void aMissingModuleStopsThePodAndNamesTheOthers(RedisCluster cluster) throws Exception {
+        install("valkey-modules");
+        cluster.getSpec().setModules(List.of(module("libjson")));
+        try (LocalPods pods = new LocalPods(directory, cluster)) {
+            pods.start("shop-0");
+            await("the container exits").atMost(PATIENCE).until(() -> !pods.isRunning("shop-0"));
+            assertThat(pods.log("shop-0")).contains("the image has no module libjson (its modules: redisearch)");
+        }
+    }
+
+    private Path install(String name) throws IOException {
+        assumeTrue(Files.exists(ServerLine.searchModule()), "no module here; ./redtier test fetches one on Debian");
+        Path folder = Files.createDirectories(directory.resolve(name));
+        Path file = Files.copy(ServerLine.searchModule(), folder.resolve("redisearch.so"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return folder;
+    }
+
+    private static RedisCluster withModules(List<ModuleSpec> modules) {
+        RedisCluster cluster = Specs.standalone();
+        cluster.getSpec().getAuth().setEnabled(false);
+        cluster.getSpec().setModules(modules);
+        return cluster;
+    }
+
+    private static ModuleSpec module(String name) {
+        ModuleSpec module = new ModuleSpec();
+        module.setName(name);
+        return module;
     }
 
     private static String modules(LocalPods pods, String pod) {

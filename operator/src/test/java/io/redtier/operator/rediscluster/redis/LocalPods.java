@@ -1,9 +1,11 @@
 package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.config.ModuleList;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.PodRef;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.users.UserPlan;
@@ -46,8 +48,10 @@ public final class LocalPods implements AutoCloseable {
     private final RedisCluster cluster;
     private final String path;
     private final AtomicInteger lastHost = new AtomicInteger();
-    private final String network = "127." + ThreadLocalRandom.current().nextInt(2, 60) + "."
-            + ThreadLocalRandom.current().nextInt(256) + ".";
+    private final String network = System.getProperty(
+            Ipv6PodsIT.NETWORK,
+            "127." + ThreadLocalRandom.current().nextInt(2, 60) + "."
+                    + ThreadLocalRandom.current().nextInt(256) + ".");
     private final Map<String, Pod> pods = new LinkedHashMap<>();
     private final Set<String> frozen = ConcurrentHashMap.newKeySet();
     private Path modules = Path.of("none");
@@ -128,6 +132,11 @@ public final class LocalPods implements AutoCloseable {
         builder.environment().putAll(environment(name, uid, ip));
         builder.environment().put("PATH", path);
         builder.environment().put("REDTIER_MODULES", modules.toString());
+        builder.environment()
+                .put(
+                        "REDTIER_VALKEY_MODULES",
+                        directory.resolve("valkey-modules").toString());
+        ModuleList.of(cluster).ifPresent(list -> builder.environment().put(ModuleList.VARIABLE, list));
         builder.environment().put("REDTIER_ORDINAL", name);
         try {
             Files.createDirectories(directory.resolve("data-" + name));
@@ -304,9 +313,8 @@ public final class LocalPods implements AutoCloseable {
         List<PodRef> refs = new ArrayList<>();
         pods.forEach((name, pod) -> {
             if (name.contains("-sentinel-") == sentinels) {
-                int ordinal = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
                 refs.add(new PodRef(
-                        name, ordinal, pod.uid(), pod.ip(), pod.process().isAlive(), false, false, "", "", "", ""));
+                        name, pod.uid(), pod.ip(), pod.process().isAlive(), false, false, "", PodPlacement.NONE));
             }
         });
         return refs;

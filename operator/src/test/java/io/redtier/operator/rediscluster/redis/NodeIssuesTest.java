@@ -34,7 +34,7 @@ class NodeIssuesTest {
         assertThat(NodeIssues.of(
                         Info.parse(WELL), "MISCONF Errors writing to the AOF file: No space left on device", Full.NOT))
                 .hasValueSatisfying(issue -> {
-                    assertThat(issue.reason()).isEqualTo("DiskWritesFailing");
+                    assertThat(issue.reason().name()).isEqualTo("DiskWritesFailing");
                     assertThat(issue.message()).contains("(No space left on device)", "spec.persistence.size");
                 });
     }
@@ -42,10 +42,10 @@ class NodeIssuesTest {
     @Test
     void whyOneGivesNoAnswerIsNamedWhereItSays() {
         assertThat(NodeIssues.of(new JedisDataException("BUSY Redis is busy running a script.")))
-                .map(NodeIssue::reason)
+                .map(one -> one.reason().name())
                 .contains("ScriptRunning");
         assertThat(NodeIssues.of(new JedisConnectionException("ERR max number of clients reached")))
-                .map(NodeIssue::reason)
+                .map(one -> one.reason().name())
                 .contains("MaxClientsReached");
     }
 
@@ -88,6 +88,6 @@ class NodeIssuesTest {
     private static String reason(String info, String ping) {
         Optional<NodeIssue> issue = NodeIssues.of(
                 Info.parse(info), ping, new FullNodes(new ClusterMemory()).check("cluster", "pod", Info.parse(info)));
-        return issue.map(NodeIssue::reason).orElse("");
+        return issue.map(one -> one.reason().name()).orElse("");
     }
 }

@@ -7,8 +7,11 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.SlotClaim;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import java.time.Duration;
@@ -53,10 +56,16 @@ class NodeLivenessTest {
     /** By the word of the only pod, 3 s after the look before. */
     private boolean isConnected(long silentMillis, String address) {
         clock.advance(Duration.ofSeconds(3));
-        NodeView pod = new NodeView("shop-0", 0, "u0", "10.0.0.1", State.UP, false, "", Data.NONE);
+        NodeView pod = new NodeView("shop-0", "u0", "10.0.0.1", State.UP, false, "", Data.NONE);
         ClusterNodesEntry other = new ClusterNodesEntry(
-                OTHER, address, false, true, "", false, true, silentMillis, 1, Slots.NONE, MigratingSlots.NONE);
-        ShardNode node = ShardNode.silent(pod, "", "", "").with(List.of(other));
+                OTHER,
+                address,
+                false,
+                true,
+                "",
+                new Liveness(false, true, silentMillis),
+                new SlotClaim(1, Slots.NONE, MigratingSlots.NONE));
+        ShardNode node = ShardNode.silent(pod, PodPlacement.NONE).with(List.of(other));
         return signs.check("uid", List.of(node)).get(0).isConnectedTo(OTHER);
     }
 }

@@ -108,13 +108,14 @@ class PlaceholdersIT {
         source.setPhase(SourcePhase.Promoting);
         executor.execute(promotion.get(0), credentials);
         reconcileUntil(seen -> assertThat(seen.copy().orElseThrow().promoted()).isTrue());
-        reconcileUntil(seen -> assertThat(seen.ownership().orElseThrow().shards())
-                .hasSize(2)
-                .allSatisfy(shard -> {
-                    assertThat(shard.slots()).hasToString(SLOTS.get(shard.number()));
-                    assertThat(shard.replicas()).hasSize(1).allMatch(shard::isInSync);
-                }));
-        observe().ownership().orElseThrow().shards().forEach(shard -> {
+        reconcileUntil(
+                seen -> assertThat(seen.topology().ownership().orElseThrow().shards())
+                        .hasSize(2)
+                        .allSatisfy(shard -> {
+                            assertThat(shard.slots()).hasToString(SLOTS.get(shard.number()));
+                            assertThat(shard.replicas()).hasSize(1).allMatch(shard::isInSync);
+                        }));
+        observe().topology().ownership().orElseThrow().shards().forEach(shard -> {
             try (Jedis jedis = open(shard.primary().pod())) {
                 assertThat(jedis.incr(KEYS.get(shard.number()))).isEqualTo(3);
             }
@@ -181,7 +182,7 @@ class PlaceholdersIT {
 
     private void awaitCopy(String value) {
         reconcileUntil(seen -> {
-            assertThat(seen.shortcomings()).isEmpty();
+            assertThat(seen.health().shortcomings()).isEmpty();
             assertThat(seen.plan().steps()).allMatch(PlaceholdersIT::isLabel);
             for (int i = 0; i < PODS.size(); i++) {
                 try (Jedis jedis = open(PODS.get(i))) {

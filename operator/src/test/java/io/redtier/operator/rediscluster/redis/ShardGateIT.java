@@ -86,7 +86,7 @@ class ShardGateIT {
                                 .observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false))
                                 .nodes()
                                 .stream()
-                                .allMatch(node -> node.stateOk()
+                                .allMatch(node -> node.vitals().stateOk()
                                         && node.entries().size() == 4
                                         && node.entries().stream()
                                                 .map(ClusterNodesEntry::slots)

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -68,7 +69,14 @@ class SilentNodesIT {
     private ClusterView look(String cluster, int pods, int firstHost) {
         List<PodRef> refs = IntStream.range(0, pods)
                 .mapToObj(i -> new PodRef(
-                        cluster + "-" + i, i, "u" + i, network + (firstHost + i), true, false, false, "", "", "", ""))
+                        cluster + "-" + i,
+                        "u" + i,
+                        network + (firstHost + i),
+                        true,
+                        false,
+                        false,
+                        "",
+                        PodPlacement.NONE))
                 .toList();
         return observer.observe(
                 new ClusterCredentials("shop", "uid", cluster, Optional.empty(), Optional.empty()),

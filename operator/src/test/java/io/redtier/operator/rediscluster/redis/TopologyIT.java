@@ -138,6 +138,9 @@ class TopologyIT {
                 .anyMatch(node -> node.pod().equals(replica) && node.state() == NodeView.State.LOADING));
         assertThat(pods.probe(replica, "ready", "redis")).isNotZero();
         assertThat(pods.probe(replica, "live", "redis")).isZero();
+        try (Jedis loading = connections.redis(pods.ip(replica), credentials)) {
+            loading.configSet("key-load-delay", "0");
+        }
         heal("it has loaded");
         assertThat(pods.probe(replica, "ready", "redis")).isZero();
     }

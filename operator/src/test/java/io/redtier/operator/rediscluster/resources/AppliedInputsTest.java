@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.ReconciliationContext;
@@ -89,7 +90,7 @@ class AppliedInputsTest {
 
     @Test
     void aFailedWorkflowIsRepeated() {
-        error = Optional.of(new BlockingError("ApplyFailed", "timeout"));
+        error = Optional.of(new BlockingError(ConfigurationApplied.APPLY_FAILED, "timeout"));
         runs();
 
         assertThat(runs()).isTrue();

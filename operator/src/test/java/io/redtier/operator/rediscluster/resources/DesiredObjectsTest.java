@@ -28,6 +28,7 @@ import io.redtier.operator.rediscluster.resources.Services.PrimaryService;
 import io.redtier.operator.rediscluster.resources.Services.ReadService;
 import io.redtier.operator.rediscluster.resources.Services.SentinelNodesService;
 import io.redtier.operator.rediscluster.resources.Services.SentinelService;
+import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import io.redtier.operator.rediscluster.users.UserPlans;
 import io.redtier.operator.webhook.InjectionSettings;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -176,7 +177,8 @@ class DesiredObjectsTest {
                     ExternalPorts.of(cluster, ClusterSpec.dataPods(cluster)).stream()
                             .collect(Collectors.toMap(ExternalPort::port, port -> 30000 + port.port() % 1000)),
                     ClusterSpec.dataPods(cluster),
-                    Optional.of("no")));
+                    Optional.of("no"),
+                    TlsPolicy.of(cluster.getSpec().getTls())));
             all.add(ExternalNetworkPolicy.desired(cluster));
             all.add(ExternalDisruptionBudget.desired(cluster));
         }

@@ -8,13 +8,16 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.crds.rediscluster.Server;
+import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other names of the same image, and Secrets to pull it by, are no reason to restart a Redis that runs. */
 class ImageSourceTest {
@@ -54,6 +57,25 @@ class ImageSourceTest {
 
         reconcile("registry.example.com/valkey", "8.0");
         assertThat(image()).as("another registry").isEqualTo("registry.example.com/valkey:8.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"valkey/valkey:8.0", "docker.io/valkey/valkey:8.0"})
+    void replacingAValkeyImageWithItsNameRestartsNothing(String image) {
+        cluster.getSpec().setImage(image);
+        ImageSource images = new ImageSource("docker.io/library/redis", "docker.io/valkey/valkey", List.of());
+        StatefulSet wanted = images.add(wanted(image), actual, cluster);
+        actual = Optional.of(TemplateRollback.decide(wanted, actual, RolloutProgress.none(), ""));
+        settle();
+        StatefulSet before = actual.orElseThrow();
+
+        cluster.getSpec().setImage(null);
+        cluster.getSpec().setServer(Server.Valkey);
+        reconcile("docker.io/library/redis", "8.0");
+        assertThat(actual.orElseThrow().getSpec()).isEqualTo(before.getSpec());
+
+        reconcile("docker.io/library/redis", "9.1");
+        assertThat(image()).isEqualTo("docker.io/valkey/valkey:9.1");
     }
 
     @Test
@@ -108,8 +130,8 @@ class ImageSourceTest {
     }
 
     private void reconcile(String repository, String version, String... pullSecrets) {
-        ImageSource images = new ImageSource(repository, List.of(pullSecrets));
-        StatefulSet wanted = images.add(wanted(images.shortRepository() + ":" + version), actual, cluster);
+        ImageSource images = new ImageSource(repository, "docker.io/valkey/valkey", List.of(pullSecrets));
+        StatefulSet wanted = images.add(wanted(images.shortRepository(cluster) + ":" + version), actual, cluster);
         actual = Optional.of(TemplateRollback.decide(wanted, actual, RolloutProgress.none(), ""));
     }
 

@@ -2,19 +2,20 @@ package io.redtier.operator.rediscluster.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.NetworkPolicySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NetworkIsolationTest {
 
-    private static final StatusCondition READY = StatusCondition.isTrue("Ready", "Serving", "shop-0 takes writes");
+    private static final StatusCondition READY = TestConditions.isTrue("Ready", "Serving", "shop-0 takes writes");
 
     private final RedisCluster cluster = Specs.sentinel();
 

@@ -7,7 +7,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.managed.ManagedWorkflowAndDependentResourceContext;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import java.lang.reflect.Proxy;
 import java.util.Map;

@@ -9,9 +9,10 @@ import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.Namespaces;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.rollout.DeferredSettings;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import io.redtier.operator.rediscluster.sizing.MemoryAdvice;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +47,7 @@ class RedisResourcesTest {
 
     private StatefulSet apply(Optional<StatefulSet> actual, Supplier<Map<String, String>> settings) {
         return TemplateRollback.decide(
-                DeferredSettings.add(wanted(), actual, settings, DefaultRequests::put),
+                DeferredSettings.add(wanted(), actual, List.of(Map.of()), settings, DefaultRequests::put),
                 actual,
                 RolloutProgress.none(),
                 "");

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.ExporterSpec;
 import io.redtier.crds.rediscluster.PodTemplate;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -14,7 +15,7 @@ import io.redtier.crds.rediscluster.ServiceMesh;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ class ServiceMeshTest {
 
     @Test
     void redisClusterOfAnEarlierOperatorKeepsItsTemplate() {
-        cluster.setStatus(status(List.of(StatusCondition.isTrue("Ready", "Serving", ""))));
+        cluster.setStatus(status(List.of(TestConditions.isTrue("Ready", "Serving", ""))));
         PodTemplateSpec first = template();
         writeStatus();
 
@@ -106,7 +107,7 @@ class ServiceMeshTest {
     }
 
     private void writeStatus() {
-        List<StatusCondition> conditions = new ArrayList<>(List.of(StatusCondition.isTrue("Ready", "Serving", "")));
+        List<StatusCondition> conditions = new ArrayList<>(List.of(TestConditions.isTrue("Ready", "Serving", "")));
         MeshMembership.condition(cluster).ifPresent(conditions::add);
         cluster.setStatus(status(conditions));
     }

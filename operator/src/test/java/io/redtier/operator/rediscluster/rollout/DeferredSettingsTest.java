@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +57,8 @@ class DeferredSettingsTest {
 
     /** {@return the settings that the pods have then; empty without} */
     private String apply(String image, Map<String, String> latest, RolloutProgress progress) {
-        StatefulSet with = DeferredSettings.add(wanted(image), actual, () -> latest, DeferredSettingsTest::put);
+        StatefulSet with =
+                DeferredSettings.add(wanted(image), actual, List.of(Map.of()), () -> latest, DeferredSettingsTest::put);
         return keep(TemplateRollback.decide(with, actual, progress, ""));
     }
 

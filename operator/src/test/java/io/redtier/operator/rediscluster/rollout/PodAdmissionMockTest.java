@@ -26,7 +26,6 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.rollout.RejectedPods.Rejection;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

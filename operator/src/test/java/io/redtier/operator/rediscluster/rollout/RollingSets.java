@@ -30,12 +30,11 @@ final class RollingSets {
     }
 
     static RollingPod pod(String set, int ordinal, boolean current) {
-        return new RollingPod(set + "-" + ordinal, ordinal, "1", current, true, false, NOW, Optional.empty(), false);
+        return new RollingPod(set + "-" + ordinal, "1", current, true, false, NOW, Optional.empty(), false);
     }
 
     static RollingPod broken(RollingPod pod, PodStartFailure failure) {
-        return new RollingPod(
-                pod.name(), pod.ordinal(), "1", pod.current(), false, false, NOW, Optional.ofNullable(failure), false);
+        return new RollingPod(pod.name(), "1", pod.current(), false, false, NOW, Optional.ofNullable(failure), false);
     }
 
     static RollingSet set(String name, boolean... current) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
-import io.redtier.operator.rediscluster.rollout.Rollout.RolloutProgress;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

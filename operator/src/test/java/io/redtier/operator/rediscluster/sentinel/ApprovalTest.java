@@ -25,8 +25,8 @@ class ApprovalTest {
     private static Views rivals() {
         Views views = Views.fresh();
         views.lastPrimary = "shop-2";
-        views.node(new NodeView("shop-0", 0, "u0", Views.ip(0), NodeView.State.UP, false, "", primaryOf("one")));
-        views.node(new NodeView("shop-1", 1, "u1", Views.ip(1), NodeView.State.UP, false, "", primaryOf("other")));
+        views.node(new NodeView("shop-0", "u0", Views.ip(0), NodeView.State.UP, false, "", primaryOf("one")));
+        views.node(new NodeView("shop-1", "u1", Views.ip(1), NodeView.State.UP, false, "", primaryOf("other")));
         return views;
     }
 
@@ -38,7 +38,7 @@ class ApprovalTest {
         Plan plan = Planner.plan(views.view(), Views.spec());
         assertThat(plan.problems()).hasSize(1);
         Problem problem = plan.problems().get(0);
-        assertThat(problem.approvals()).as(problem.reason()).isNotEmpty();
+        assertThat(problem.approvals()).as(problem.reason().name()).isNotEmpty();
         return problem.approvals();
     }
 
@@ -94,13 +94,13 @@ class ApprovalTest {
         String id = offers(rivals()).get(1).id();
 
         Views later = rivals();
-        later.node(new NodeView("shop-0", 0, "u0", Views.ip(0), NodeView.State.UP, false, "", primaryOf("third")));
+        later.node(new NodeView("shop-0", "u0", Views.ip(0), NodeView.State.UP, false, "", primaryOf("third")));
         Views replaced = rivals();
-        replaced.node(new NodeView("shop-1", 1, "new", Views.ip(1), NodeView.State.UP, false, "", primaryOf("other")));
+        replaced.node(new NodeView("shop-1", "new", Views.ip(1), NodeView.State.UP, false, "", primaryOf("other")));
         for (Views views : List.of(later, replaced)) {
             Plan plan = Planner.plan(views.view(), allowing(id));
             assertThat(plan.steps()).isEmpty();
-            assertThat(plan.problems()).extracting(Problem::reason).containsExactly("AmbiguousPrimary");
+            assertThat(plan.problems()).extracting(one -> one.reason().name()).containsExactly("AmbiguousPrimary");
         }
         assertThat(Planner.plan(rivals().view(), allowing("something")).steps()).isEmpty();
     }
@@ -119,7 +119,6 @@ class ApprovalTest {
         views.node(Views.labelled(
                 new NodeView(
                         "shop-0",
-                        0,
                         "u0",
                         Views.ip(0),
                         NodeView.State.UP,
@@ -131,7 +130,6 @@ class ApprovalTest {
         views.node(Views.labelled(
                 new NodeView(
                         "shop-2",
-                        2,
                         "u2",
                         Views.ip(2),
                         NodeView.State.UP,

@@ -10,12 +10,16 @@ import static org.junit.jupiter.api.Named.named;
 
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.Link;
+import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.WriteProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +35,7 @@ class CrashDetectionTest {
     private static final String LOWER = "Lower downAfter to 1100ms on ";
 
     static Stream<Named<Views>> crashes() {
-        NodeView deleted = new NodeView("shop-0", 0, "", "", State.STOPPED, false, "", Data.NONE);
+        NodeView deleted = new NodeView("shop-0", "", "", State.STOPPED, false, "", Data.NONE);
         return Stream.of(
                 named("the container has exited", crashed()),
                 named("the container has restarted", crashed().node(silent(0, State.DOWN))),
@@ -47,7 +51,14 @@ class CrashDetectionTest {
     static Stream<Named<Views>> otherFailures() {
         Watch usual = Views.watch(0, ip(0), 1);
         Watch withStranger = new Watch(
-                ip(0), 1, Views.SETTINGS, false, false, 0, usual.sentinels(), Set.of(ip(1), ip(2), ip(9)), Set.of());
+                ip(0),
+                1,
+                Views.SETTINGS,
+                Suspicion.NONE,
+                false,
+                usual.sentinels(),
+                Set.of(ip(1), ip(2), ip(9)),
+                Set.of());
         return Stream.of(
                 named("the primary hangs", crashed().node(silent(0, State.UNREACHABLE))),
                 named("a replica is still connected", crashed().node(Views.replica(1, ip(0), 100))),
@@ -125,8 +136,15 @@ class CrashDetectionTest {
 
     private static NodeView orphan(int ordinal, String history, long offset, long linkDownMillis) {
         Data data = new Data(
-                Role.REPLICA, history, "", offset, 10, ip(0), false, "7.0.15", false, false, false, linkDownMillis);
-        return new NodeView("shop-" + ordinal, ordinal, "u" + ordinal, ip(ordinal), State.UP, false, "replica", data);
+                Role.REPLICA,
+                new Position(history, "", offset),
+                10,
+                new Link(ip(0), false, false, linkDownMillis),
+                "7.0.15",
+                false,
+                false,
+                WriteProgress.UNKNOWN);
+        return new NodeView("shop-" + ordinal, "u" + ordinal, ip(ordinal), State.UP, false, "replica", data);
     }
 
     private static Views monitoring(Views views, String primary, long downAfterMillis) {
@@ -140,9 +158,8 @@ class CrashDetectionTest {
                 primary,
                 usual.configEpoch(),
                 settings(downAfterMillis),
+                Suspicion.NONE,
                 false,
-                false,
-                0,
                 usual.sentinels(),
                 usual.replicas(),
                 usual.candidates());

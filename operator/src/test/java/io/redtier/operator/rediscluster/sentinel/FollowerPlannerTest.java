@@ -66,7 +66,7 @@ class FollowerPlannerTest {
 
     @Test
     void startsNoSecondCopyWhileANodeIsLoading() {
-        NodeView loading = new NodeView("shop-0", 0, "uid-0", ip(0), State.LOADING, false, "primary", Data.NONE);
+        NodeView loading = new NodeView("shop-0", "uid-0", ip(0), State.LOADING, false, "primary", Data.NONE);
 
         assertThat(planner(2, loading, blank(1, "replica")).plan().steps()).isEmpty();
     }
@@ -121,7 +121,7 @@ class FollowerPlannerTest {
     }
 
     private static NodeView node(int ordinal, String label, Data data) {
-        return new NodeView("shop-" + ordinal, ordinal, "uid-" + ordinal, ip(ordinal), State.UP, false, label, data);
+        return new NodeView("shop-" + ordinal, "uid-" + ordinal, ip(ordinal), State.UP, false, label, data);
     }
 
     private static String ip(int ordinal) {

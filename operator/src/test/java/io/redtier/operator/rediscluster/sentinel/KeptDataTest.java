@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +17,7 @@ class KeptDataTest {
 
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.reason()).isEqualTo("AmbiguousPrimary");
+            assertThat(problem.reason().name()).isEqualTo("AmbiguousPrimary");
             assertThat(problem.message()).contains("shop-0 (1000 keys)", "shop-1 (5000 keys)");
             assertThat(problem.approvals()).hasSize(2);
         });
@@ -37,7 +36,7 @@ class KeptDataTest {
                 .extracting(NodeView::pod)
                 .isEqualTo("shop-0");
         assertThat(plan("shop-0", 1000, 5000).problems())
-                .extracting(Problem::reason)
+                .extracting(one -> one.reason().name())
                 .containsExactly("AmbiguousPrimary");
     }
 

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.FewerTries;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -13,11 +14,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /**
  * Modes Sentinel and Standalone, wherever the operator is killed: of each plan only a part is carried out, and everything that
  * Redis and the sentinels do by themselves happens before the next one.
  */
+@AddLifecycleHook(FewerTries.class)
 class KilledOperatorPropertyTest {
 
     private static final int ROUNDS = 50;

@@ -70,7 +70,6 @@ final class ModelNode {
     NodeView view() {
         return new NodeView(
                 "shop-" + ordinal,
-                ordinal,
                 uid,
                 ip,
                 running ? State.UP : State.STOPPED,

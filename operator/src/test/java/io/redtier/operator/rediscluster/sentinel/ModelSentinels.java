@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.sentinel;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -233,9 +234,8 @@ final class ModelSentinels {
                 sentinel.primary,
                 sentinel.epoch,
                 sentinel.settings,
-                down,
+                new Suspicion(down, down && sentinel.waited ? LONG_MILLIS : 0),
                 false,
-                down && sentinel.waited ? LONG_MILLIS : 0,
                 Set.copyOf(sentinel.others),
                 Set.copyOf(sentinel.replicas),
                 candidates(sentinel).map(node -> node.ip).collect(Collectors.toSet()));

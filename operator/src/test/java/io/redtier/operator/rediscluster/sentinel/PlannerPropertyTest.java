@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.FewerTries;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
@@ -9,6 +10,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
@@ -27,8 +29,10 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** What holds for every plan, whatever nodes and sentinels say, however little sense it makes. */
+@AddLifecycleHook(FewerTries.class)
 class PlannerPropertyTest {
 
     private static final int ROUNDS = 12;
@@ -157,7 +161,6 @@ class PlannerPropertyTest {
         return Combinators.combine(states, data, Arbitraries.of("", Labels.PRIMARY, Labels.REPLICA))
                 .as((state, says, label) -> new NodeView(
                         "shop-" + ordinal,
-                        ordinal,
                         "u" + ordinal,
                         Views.ip(ordinal),
                         state,
@@ -181,9 +184,8 @@ class PlannerPropertyTest {
                         ip,
                         epoch,
                         Views.SETTINGS,
-                        suspected,
+                        new Suspicion(suspected, suspected ? 3000 : 0),
                         failing,
-                        suspected ? 3000 : 0,
                         others,
                         replicas,
                         replicas));

@@ -21,7 +21,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.Plan;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.Step;
 import java.util.List;
@@ -43,7 +42,7 @@ class PlannerTest {
         Plan plan = Planner.plan(view, spec);
 
         assertThat(plan.steps()).extracting(Step::describe).containsExactlyElementsOf(steps);
-        assertThat(plan.problems()).extracting(Problem::reason).containsExactlyElementsOf(problems);
+        assertThat(plan.problems()).extracting(one -> one.reason().name()).containsExactlyElementsOf(problems);
         assertThat(plan.steps()).extracting(Step::reason).doesNotContain("");
     }
 
@@ -239,7 +238,6 @@ class PlannerTest {
                 .node(labelled(
                         new NodeView(
                                 "shop-0",
-                                0,
                                 "u0",
                                 ip(0),
                                 State.UP,

@@ -11,6 +11,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import java.util.List;
@@ -34,19 +35,26 @@ class SentinelPlansTest {
 
     static Stream<Arguments> sentinels() {
         Set<String> ghost = Set.of("10.0.1.1", "10.0.1.2", "10.0.1.77");
-        Watch haunted = new Watch(ip(0), 1, Views.SETTINGS, false, false, 0, ghost, Set.of(ip(1), ip(2)), Set.of());
+        Watch haunted =
+                new Watch(ip(0), 1, Views.SETTINGS, Suspicion.NONE, false, ghost, Set.of(ip(1), ip(2)), Set.of());
         Watch justReset = new Watch(
-                ip(0), 1, Views.SETTINGS, false, false, 0, Set.of("10.0.1.0", "10.0.1.2"), Set.of(ip(2)), Set.of());
+                ip(0),
+                1,
+                Views.SETTINGS,
+                Suspicion.NONE,
+                false,
+                Set.of("10.0.1.0", "10.0.1.2"),
+                Set.of(ip(2)),
+                Set.of());
         NodeView primary = healthy().nodes.get(0);
         NodeView leaving = new NodeView(
-                primary.pod(), 0, primary.uid(), primary.ip(), primary.state(), true, "primary", primary.data());
+                primary.pod(), primary.uid(), primary.ip(), primary.state(), true, "primary", primary.data());
         Watch slow = new Watch(
                 ip(0),
                 1,
                 new SentinelSettings(1, 5000, 10_000, 1),
+                Suspicion.NONE,
                 false,
-                false,
-                0,
                 Set.of("10.0.1.0", "10.0.1.1"),
                 Set.of(ip(1), ip(2)),
                 Set.of());

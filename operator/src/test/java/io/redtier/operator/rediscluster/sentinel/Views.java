@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,16 +92,15 @@ public final class Views {
     }
 
     public static NodeView silent(int ordinal, State state) {
-        return new NodeView("shop-" + ordinal, ordinal, "u" + ordinal, ip(ordinal), state, false, "", Data.NONE);
+        return new NodeView("shop-" + ordinal, "u" + ordinal, ip(ordinal), state, false, "", Data.NONE);
     }
 
     private static NodeView node(int ordinal, Data data) {
-        return new NodeView("shop-" + ordinal, ordinal, "u" + ordinal, ip(ordinal), State.UP, false, "", data);
+        return new NodeView("shop-" + ordinal, "u" + ordinal, ip(ordinal), State.UP, false, "", data);
     }
 
     public static NodeView labelled(NodeView node, String role) {
-        return new NodeView(
-                node.pod(), node.ordinal(), node.uid(), node.ip(), node.state(), node.terminating(), role, node.data());
+        return new NodeView(node.pod(), node.uid(), node.ip(), node.state(), node.terminating(), role, node.data());
     }
 
     public static SentinelView sentinel(int ordinal, Watch watch) {
@@ -111,7 +111,14 @@ public final class Views {
     /** A calm watch of a sentinel that knows the two others and every node but the primary. */
     public static Watch watch(int ordinal, String primary, long epoch) {
         return new Watch(
-                primary, epoch, SETTINGS, false, false, 0, others(ordinal), replicasBut(primary), replicasBut(primary));
+                primary,
+                epoch,
+                SETTINGS,
+                Suspicion.NONE,
+                false,
+                others(ordinal),
+                replicasBut(primary),
+                replicasBut(primary));
     }
 
     public static Watch suspecting(int ordinal, String primary, long epoch, long downMillis) {
@@ -119,9 +126,8 @@ public final class Views {
                 primary,
                 epoch,
                 SETTINGS,
-                true,
+                new Suspicion(true, downMillis),
                 false,
-                downMillis,
                 others(ordinal),
                 replicasBut(primary),
                 replicasBut(primary));
@@ -129,7 +135,8 @@ public final class Views {
 
     /** The watch of the first sentinel, which is replacing the first node. */
     public static Watch failingOver(String primary, long epoch) {
-        return new Watch(primary, epoch, SETTINGS, true, true, 3000, others(0), replicasBut(ip(0)), Set.of());
+        return new Watch(
+                primary, epoch, SETTINGS, new Suspicion(true, 3000), true, others(0), replicasBut(ip(0)), Set.of());
     }
 
     private static Set<String> others(int ordinal) {

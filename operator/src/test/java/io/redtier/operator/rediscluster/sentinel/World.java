@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Configure;
@@ -85,9 +86,7 @@ public final class World {
     }
 
     private static void replace(List<NodeView> nodes, NodeView node, String label, Data data) {
-        nodes.set(
-                node.ordinal(),
-                new NodeView(node.pod(), node.ordinal(), node.uid(), node.ip(), node.state(), false, label, data));
+        nodes.set(node.ordinal(), new NodeView(node.pod(), node.uid(), node.ip(), node.state(), false, label, data));
     }
 
     /** Whoever follows a living primary copies it. */
@@ -132,7 +131,7 @@ public final class World {
         others.remove(sentinel.ip());
         Set<String> replicas = new HashSet<>(Set.of(Views.ip(0), Views.ip(1), Views.ip(2)));
         replicas.remove(ip);
-        Watch watch = new Watch(ip, epoch, settings, false, false, 0, others, replicas, replicas);
+        Watch watch = new Watch(ip, epoch, settings, Suspicion.NONE, false, others, replicas, replicas);
         sentinels.replaceAll(s -> s.pod().equals(sentinel.pod())
                 ? new SentinelView(s.pod(), s.uid(), s.ip(), true, Optional.of(watch))
                 : s);

@@ -1,10 +1,16 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.Link;
+import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
+import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -127,9 +133,8 @@ final class AccidentView {
         if (server.side != 0) {
             return ShardNode.silent(
                     pod(node.node(), State.UNREACHABLE, Data.NONE, Optional.empty()),
-                    node.machine(),
-                    "",
-                    node.shardLabel());
+                    new PodPlacement(
+                            node.placement().machine(), "", node.placement().shardLabel()));
         }
         if (!node.isUp()) {
             return node;
@@ -138,35 +143,32 @@ final class AccidentView {
         Stream stream = stream(server);
         Data data = new Data(
                 plain.role(),
-                stream.id,
-                stream.previousId,
-                stream.offset,
+                new Position(stream.id, stream.previousId, stream.offset),
                 plain.keys(),
-                plain.primaryHost(),
-                plain.linkUp(),
+                new Link(
+                        plain.primaryHost(), plain.linkUp(), false, plain.link().downMillis()),
                 plain.version(),
-                false,
                 server.diskFull,
                 false,
-                plain.linkDownMillis(),
                 new WriteProgress(
                         stream.forkOffset, stream.changes, stream.runId, stream.lastSave, stream.backlogStart));
-        Optional<NodeIssue> issue =
-                server.diskFull ? Optional.of(new NodeIssue("DiskWritesFailing", "rejects writes")) : Optional.empty();
+        Optional<NodeIssue> issue = server.diskFull
+                ? Optional.of(new NodeIssue(Degraded.DISK_WRITES_FAILING, "rejects writes"))
+                : Optional.empty();
         List<ClusterNodesEntry> entries = noticed
                 ? node.entries()
                 : node.entries().stream().map(AccidentView::recent).toList();
         return new ShardNode(
                 pod(node.node(), State.UP, data, issue),
-                node.machine(),
-                "",
-                node.shardLabel(),
+                new PodPlacement(
+                        node.placement().machine(), "", node.placement().shardLabel()),
                 node.id(),
                 node.key(),
-                node.uptimeMillis(),
-                server.electable ? 0 : Long.MAX_VALUE,
-                isServing(server),
-                node.memory(),
+                new Vitals(
+                        node.vitals().uptimeMillis(),
+                        server.electable ? 0 : Long.MAX_VALUE,
+                        isServing(server),
+                        node.vitals().memory()),
                 entries);
     }
 
@@ -177,15 +179,14 @@ final class AccidentView {
                 entry.self(),
                 entry.primary(),
                 entry.primaryId(),
-                false,
-                entry.connected(),
-                Math.min(entry.silentMillis(), 1000),
-                entry.configEpoch(),
-                entry.slots(),
-                entry.migratingSlots());
+                new Liveness(
+                        false,
+                        entry.liveness().connected(),
+                        Math.min(entry.liveness().silentMillis(), 1000)),
+                entry.claim());
     }
 
     private static NodeView pod(NodeView pod, State state, Data data, Optional<NodeIssue> issue) {
-        return new NodeView(pod.pod(), pod.ordinal(), pod.uid(), pod.ip(), state, false, pod.roleLabel(), data, issue);
+        return new NodeView(pod.pod(), pod.uid(), pod.ip(), state, false, pod.roleLabel(), data, issue);
     }
 }

@@ -217,12 +217,14 @@ final class AccidentWorld {
         ModelSteps executor = new ModelSteps(model, killed ? random : ModelSteps.NEVER_KILLED);
         steps.subList(0, killed ? random.nextInt(steps.size() + 1) : steps.size())
                 .forEach(step -> execute(step, executor));
-        if (observation.dataPods() == model.servers.size()) {
+        if (observation.topology().dataPods() == model.servers.size()) {
             return !steps.isEmpty();
         }
         approved.filter(one -> one.what().startsWith("remove"))
                 .ifPresent(one -> ledger.waive(model, ledger.waiver(one.what())));
-        act("scale to " + observation.dataPods() + " pods", () -> model.scale(observation.dataPods()));
+        act(
+                "scale to " + observation.topology().dataPods() + " pods",
+                () -> model.scale(observation.topology().dataPods()));
         return true;
     }
 

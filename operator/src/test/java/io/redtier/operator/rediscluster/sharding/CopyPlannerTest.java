@@ -7,10 +7,13 @@ import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.Plan;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.SlotClaim;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
+import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -108,7 +111,9 @@ class CopyPlannerTest {
         pods.get(0).loseData();
         pods.get(1).state = State.STOPPED;
         assertThat(steps(false)).isEmpty();
-        assertThat(planner().plan(false).problems()).extracting(Problem::reason).containsOnly("DataAtRisk");
+        assertThat(planner().plan(false).problems())
+                .extracting(one -> one.reason().name())
+                .containsOnly("DataAtRisk");
     }
 
     @Test
@@ -151,7 +156,9 @@ class CopyPlannerTest {
         pods.get(0).owner = true;
 
         assertThat(steps(false)).isEmpty();
-        assertThat(planner().plan(false).problems()).extracting(Problem::reason).containsExactly("PromotedManually");
+        assertThat(planner().plan(false).problems())
+                .extracting(one -> one.reason().name())
+                .containsExactly("PromotedManually");
     }
 
     @Test
@@ -182,7 +189,13 @@ class CopyPlannerTest {
 
     private static ClusterNodesEntry entry(String id, String ip, boolean self, String primaryId, Slots slots) {
         return new ClusterNodesEntry(
-                id, ip, self, primaryId.isEmpty(), primaryId, false, true, 0, 0, slots, MigratingSlots.NONE);
+                id,
+                ip,
+                self,
+                primaryId.isEmpty(),
+                primaryId,
+                new Liveness(false, true, 0),
+                new SlotClaim(0, slots, MigratingSlots.NONE));
     }
 
     /** A pod that is in sync with the source until a test changes it. */
@@ -234,10 +247,10 @@ class CopyPlannerTest {
                     replica && linkDownMillis == 0,
                     "7.0.15");
             NodeView view = new NodeView(
-                    "shop-" + ordinal, ordinal, "uid-" + ordinal, "10.0.0." + ordinal, state, false, "replica", data);
+                    "shop-" + ordinal, "uid-" + ordinal, "10.0.0." + ordinal, state, false, "replica", data);
             String shard = String.valueOf(ordinal % 2);
             if (state != State.UP) {
-                return ShardNode.silent(view, "", "", shard);
+                return ShardNode.silent(view, new PodPlacement("", "", shard));
             }
             List<ClusterNodesEntry> entries = new ArrayList<>(extraEntries);
             pods.stream()
@@ -253,7 +266,12 @@ class CopyPlannerTest {
                         taken ? Slots.NONE : LAYOUT.shards().get(i)));
             }
             return new ShardNode(
-                    view, "", "", shard, "id-" + ordinal, "", 1000, linkDownMillis, true, NodeMemory.NONE, entries);
+                    view,
+                    new PodPlacement("", "", shard),
+                    "id-" + ordinal,
+                    "",
+                    new Vitals(1000, linkDownMillis, true, NodeMemory.NONE),
+                    entries);
         }
     }
 }

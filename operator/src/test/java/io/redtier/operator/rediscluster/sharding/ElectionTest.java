@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
+import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Election;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -89,17 +90,15 @@ class ElectionTest {
                 .map(node -> node.isUp() ? justNow(node, linkDownMillis, linkUp) : silent(node, state))
                 .toList());
         var plan = ShardsPlanner.plan(view, model.spec);
-        assertThat(plan.problems()).extracting(Problem::reason).containsExactly("WaitingForFailover");
+        assertThat(plan.problems()).extracting(one -> one.reason().name()).containsExactly("WaitingForFailover");
         return plan.steps().stream().map(Election.class::cast).toList();
     }
 
     private static ShardNode silent(ShardNode node, State state) {
         NodeView pod = node.node();
         return ShardNode.silent(
-                new NodeView(pod.pod(), pod.ordinal(), pod.uid(), pod.ip(), state, false, pod.roleLabel(), Data.NONE),
-                node.machine(),
-                node.zone(),
-                node.shardLabel());
+                new NodeView(pod.pod(), pod.uid(), pod.ip(), state, false, pod.roleLabel(), Data.NONE),
+                node.placement());
     }
 
     /** Nobody is taken for failed yet. */
@@ -113,17 +112,15 @@ class ElectionTest {
                         entry.self(),
                         entry.primary(),
                         entry.primaryId(),
-                        false,
-                        entry.connected() || connected,
-                        Math.min(entry.silentMillis(), JUST_NOW),
-                        entry.configEpoch(),
-                        entry.slots(),
-                        entry.migratingSlots()))
+                        new Liveness(
+                                false,
+                                entry.liveness().connected() || connected,
+                                Math.min(entry.liveness().silentMillis(), JUST_NOW)),
+                        entry.claim()))
                 .toList();
         return new ShardNode(
                 new NodeView(
                         pod.pod(),
-                        pod.ordinal(),
                         pod.uid(),
                         pod.ip(),
                         pod.state(),
@@ -138,15 +135,14 @@ class ElectionTest {
                                 data.primaryHost(),
                                 data.linkUp() || linkUp,
                                 data.version())),
-                node.machine(),
-                node.zone(),
-                node.shardLabel(),
+                node.placement(),
                 node.id(),
                 node.key(),
-                node.uptimeMillis(),
-                data.linkUp() ? 0 : linkDownMillis,
-                node.stateOk(),
-                node.memory(),
+                new Vitals(
+                        node.vitals().uptimeMillis(),
+                        data.linkUp() ? 0 : linkDownMillis,
+                        node.vitals().stateOk(),
+                        node.vitals().memory()),
                 entries);
     }
 }

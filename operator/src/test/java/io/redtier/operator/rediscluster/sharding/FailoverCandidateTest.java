@@ -62,7 +62,6 @@ class FailoverCandidateTest {
         return new ShardNode(
                 new NodeView(
                         pod.pod(),
-                        pod.ordinal(),
                         pod.uid(),
                         pod.ip(),
                         pod.state(),
@@ -77,15 +76,10 @@ class FailoverCandidateTest {
                                 was.primaryHost(),
                                 was.linkUp(),
                                 was.version())),
-                node.machine(),
-                node.zone(),
-                node.shardLabel(),
+                node.placement(),
                 node.id(),
                 node.key(),
-                node.uptimeMillis(),
-                node.linkDownMillis(),
-                node.stateOk(),
-                node.memory(),
+                node.vitals(),
                 node.entries());
     }
 }

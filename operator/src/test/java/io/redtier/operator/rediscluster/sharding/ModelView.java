@@ -4,7 +4,11 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.MigratingSlots;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.SlotClaim;
+import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -39,7 +43,6 @@ final class ModelView {
                         "7.0.15");
         NodeView pod = new NodeView(
                 "shop-" + server.ordinal,
-                server.ordinal,
                 server.uid,
                 server.ip,
                 server.foreign ? State.FOREIGN : server.running ? State.UP : State.STOPPED,
@@ -48,7 +51,7 @@ final class ModelView {
                 data);
         String shard = label.substring(label.indexOf('/') + 1);
         if (!answers) {
-            return ShardNode.silent(pod, machine, "", shard);
+            return ShardNode.silent(pod, new PodPlacement(machine, "", shard));
         }
         List<ClusterNodesEntry> entries = new ArrayList<>();
         entries.add(new ClusterNodesEntry(
@@ -57,12 +60,8 @@ final class ModelView {
                 true,
                 server.isPrimary(),
                 server.primaryId,
-                false,
-                true,
-                0,
-                server.epoch,
-                server.slots,
-                new MigratingSlots(server.migrating, server.importing)));
+                new Liveness(false, true, 0),
+                new SlotClaim(server.epoch, server.slots, new MigratingSlots(server.migrating, server.importing))));
         server.table.forEach((id, row) -> {
             boolean reached = model.reaches(server, id);
             entries.add(new ClusterNodesEntry(
@@ -71,13 +70,15 @@ final class ModelView {
                     false,
                     row.primaryId().isEmpty(),
                     row.primaryId(),
-                    !reached,
-                    reached,
-                    reached ? 0 : LONG_AGO,
-                    row.epoch(),
-                    row.slots(),
-                    MigratingSlots.NONE));
+                    new Liveness(!reached, reached, reached ? 0 : LONG_AGO),
+                    new SlotClaim(row.epoch(), row.slots(), MigratingSlots.NONE)));
         });
-        return new ShardNode(pod, machine, "", shard, server.id, server.key, LONG_AGO, 0, true, model.memory, entries);
+        return new ShardNode(
+                pod,
+                new PodPlacement(machine, "", shard),
+                server.id,
+                server.key,
+                new Vitals(LONG_AGO, 0, true, model.memory),
+                entries);
     }
 }

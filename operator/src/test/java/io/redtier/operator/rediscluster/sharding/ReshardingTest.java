@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -76,7 +77,7 @@ class ReshardingTest {
         assertThat(refused.steps()).noneMatch(MoveSlots.class::isInstance);
         assertThat(refused.problems())
                 .containsExactly(new Problem(
-                        "ScaleInRefused",
+                        Degraded.SCALE_IN_REFUSED,
                         "the data of all shards (316 MiB) does not fit into 3 primaries: each would hold 106"
                                 + " MiB and may use 90 % of its 100 MiB (spec.memory). No slots are moved. Set shards:"
                                 + " 4, add memory, or delete keys"));
@@ -100,7 +101,7 @@ class ReshardingTest {
                 .extracting(Step::describe)
                 .contains("MoveSlots 4095,4097-5459 (1364) from shop-0 to shop-6");
         assertThat(plan.problems())
-                .containsExactly(new Problem("SlotsNotMovable", "the key k in slot 5460 takes 100 MiB"));
+                .containsExactly(new Problem(Degraded.SLOTS_NOT_MOVABLE, "the key k in slot 5460 takes 100 MiB"));
     }
 
     @Test

@@ -116,6 +116,7 @@ class ShardsAccidentsTest {
         ClusterObservation end = world.status();
         world.require(
                 world.state(end).isHealthy(),
-                "not healthy, and no action is offered: " + end.plan().problems() + end.shortcomings());
+                "not healthy, and no action is offered: " + end.plan().problems()
+                        + end.health().shortcomings());
     }
 }

@@ -130,7 +130,7 @@ class ShardsApprovalTest {
         model.servers.forEach(server -> server.table.remove("abcdabcd"));
         model.settle();
         Problem problem = held(model);
-        assertThat(problem.reason()).isEqualTo("TwoHistories");
+        assertThat(problem.reason().name()).isEqualTo("TwoHistories");
 
         assertWhole(allowing(model, problem.approvals().get(0)));
     }
@@ -144,7 +144,7 @@ class ShardsApprovalTest {
         astray.data[3] = 7;
         model.settle();
         Problem problem = held(model);
-        assertThat(problem.reason()).isEqualTo("DataAtRisk");
+        assertThat(problem.reason().name()).isEqualTo("DataAtRisk");
         assertThat(problem.approvals()).singleElement().satisfies(approval -> assertThat(approval.what())
                 .startsWith("erase shop-5 and reset it; its "));
 
@@ -163,7 +163,7 @@ class ShardsApprovalTest {
         model.settle();
         heal(model);
         Problem problem = held(model);
-        assertThat(problem.reason()).isEqualTo("DataAtRisk");
+        assertThat(problem.reason().name()).isEqualTo("DataAtRisk");
         assertThat(problem.approvals()).hasSize(2);
 
         ModelCluster allowed = allowing(model, problem.approvals().get(0));

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.FewerTries;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
@@ -14,11 +15,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /**
  * What holds whatever happens to a cluster, and wherever the operator is killed: after each plan only a part of it is
  * carried out, and everything that Redis does by itself happens in between.
  */
+@AddLifecycleHook(FewerTries.class)
 class ShardsPlannerPropertyTest {
 
     private static final int ROUNDS = 100;

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.Plan;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
@@ -48,8 +49,8 @@ class ShardsPlannerTest {
         ModelCluster model = formed(SPEC); // pods 0 and 3 share a machine, and so on
 
         assertThat(SlotOwnership.of(model.view()).shards()).allSatisfy(shard -> assertThat(shard.replicas())
-                .extracting(ShardNode::machine)
-                .doesNotContain(shard.primary().machine()));
+                .extracting(node -> node.placement().machine())
+                .doesNotContain(shard.primary().placement().machine()));
     }
 
     @Test
@@ -77,7 +78,7 @@ class ShardsPlannerTest {
 
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.reason()).isEqualTo("WaitingForNodes");
+            assertThat(problem.reason().name()).isEqualTo("WaitingForNodes");
             assertThat(problem.message()).contains("slots 5461-10921", "shop-1");
         });
     }
@@ -122,7 +123,7 @@ class ShardsPlannerTest {
 
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.reason()).isEqualTo("ForeignNode");
+            assertThat(problem.reason().name()).isEqualTo("ForeignNode");
             assertThat(problem.message()).contains(foreigner.ip, "CLUSTER FORGET " + foreigner.id);
         });
     }
@@ -141,7 +142,7 @@ class ShardsPlannerTest {
         assertThat(plan.steps()).as("the others heal").singleElement().satisfies(step -> assertThat(
                         ((Attach) step).node().pod())
                 .isEqualTo("shop-4"));
-        assertThat(plan.problems()).extracting(Problem::reason).containsExactly("TwoHistories");
+        assertThat(plan.problems()).extracting(one -> one.reason().name()).containsExactly("TwoHistories");
     }
 
     @Test
@@ -152,7 +153,7 @@ class ShardsPlannerTest {
 
         assertThat(ShardsPlanner.podsNeeded(model.view(), PERSISTENT, 9)).isEqualTo(9);
         assertThat(plan(model).problems()).anySatisfy(problem -> {
-            assertThat(problem.reason()).isEqualTo("WaitingForNodes");
+            assertThat(problem.reason().name()).isEqualTo("WaitingForNodes");
             assertThat(problem.message())
                     .contains("scale-in is blocked until these excess pods report what data they hold: shop-8. ");
         });
@@ -163,8 +164,8 @@ class ShardsPlannerTest {
         ModelCluster model = formed(PERSISTENT);
         List<ShardNode> nodes = new ArrayList<>(model.view().nodes());
         for (int i = 6; i < 9; i++) {
-            NodeView pod = new NodeView("shop-" + i, i, "u" + i, "", State.UNUSED, false, "", NodeView.Data.NONE);
-            nodes.add(ShardNode.silent(pod, "", "", ""));
+            NodeView pod = new NodeView("shop-" + i, "u" + i, "", State.UNUSED, false, "", NodeView.Data.NONE);
+            nodes.add(ShardNode.silent(pod, PodPlacement.NONE));
         }
         ShardsView view = new ShardsView(nodes);
 
@@ -206,7 +207,7 @@ class ShardsPlannerTest {
 
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.reason()).isEqualTo("WaitingForNodes");
+            assertThat(problem.reason().name()).isEqualTo("WaitingForNodes");
             assertThat(problem.message()).contains("slots " + shard.slots(), "not reassigned until all nodes agree");
         });
     }
@@ -223,7 +224,7 @@ class ShardsPlannerTest {
 
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.reason()).isEqualTo("WaitingForNodes");
+            assertThat(problem.reason().name()).isEqualTo("WaitingForNodes");
             assertThat(problem.message())
                     .contains("slots 5461-10921", "not a pod of this RedisCluster", "CLUSTER FORGET");
         });
@@ -235,20 +236,8 @@ class ShardsPlannerTest {
 
     private static ShardNode ending(ShardNode node) {
         NodeView pod = node.node();
-        NodeView ends = new NodeView(
-                pod.pod(), pod.ordinal(), pod.uid(), pod.ip(), pod.state(), true, pod.roleLabel(), pod.data());
-        return new ShardNode(
-                ends,
-                node.machine(),
-                node.zone(),
-                node.shardLabel(),
-                node.id(),
-                node.key(),
-                node.uptimeMillis(),
-                node.linkDownMillis(),
-                node.stateOk(),
-                node.memory(),
-                node.entries());
+        NodeView ends = new NodeView(pod.pod(), pod.uid(), pod.ip(), pod.state(), true, pod.roleLabel(), pod.data());
+        return new ShardNode(ends, node.placement(), node.id(), node.key(), node.vitals(), node.entries());
     }
 
     /** What is seen when nobody has been silent for longer than the given time and nobody is taken for failed yet. */
@@ -269,12 +258,11 @@ class ShardsPlannerTest {
                 entry.self(),
                 entry.primary(),
                 entry.primaryId(),
-                failed,
-                entry.connected(),
-                Math.min(entry.silentMillis(), millis),
-                entry.configEpoch(),
-                entry.slots(),
-                entry.migratingSlots());
+                new Liveness(
+                        failed,
+                        entry.liveness().connected(),
+                        Math.min(entry.liveness().silentMillis(), millis)),
+                entry.claim());
     }
 
     private static ModelCluster formed(ShardsSpec spec) {

@@ -1,12 +1,13 @@
 package io.redtier.operator.rediscluster.status;
 
-import static io.redtier.operator.status.StatusCondition.isFalse;
-import static io.redtier.operator.status.StatusCondition.isTrue;
+import static io.redtier.operator.status.TestConditions.isFalse;
+import static io.redtier.operator.status.TestConditions.isTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.operator.status.ArgoCdHealth;
-import io.redtier.operator.status.StatusCondition;
-import io.redtier.operator.status.StatusCondition.Truth;
+import io.redtier.operator.status.GitOpsConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ class ClusterProgressTest {
                         ? isTrue("ConfigurationApplied", "Applied", "")
                         : isFalse("ConfigurationApplied", unapplied, "not applied")));
 
-        Optional<StatusCondition> summary = ClusterProgress.condition(conditions);
+        Optional<StatusCondition> summary = GitOpsConditions.ofCluster(conditions);
         summary.ifPresent(conditions::add);
 
         assertThat(summary.map(StatusCondition::type)).isEqualTo(Optional.ofNullable(flux));

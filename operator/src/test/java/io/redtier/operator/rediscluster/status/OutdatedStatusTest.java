@@ -9,7 +9,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,8 @@ class OutdatedStatusTest {
                 .setConditions(Conditions.merge(
                         List.of(),
                         List.of(
-                                StatusCondition.isTrue(ClusterConditions.READY, "Serving", "shop-1 takes writes"),
-                                StatusCondition.isFalse("Progressing", "Settled", "nothing is being changed")),
+                                TestConditions.isTrue("Ready", "Serving", "shop-1 takes writes"),
+                                TestConditions.isFalse("Progressing", "Settled", "nothing is being changed")),
                         1L,
                         NOW.minusSeconds(60)));
 

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.Phase;
@@ -38,12 +39,12 @@ class ShardedEventsTest {
                 List.of(owner("shop-0", "0-5460"), owner("shop-1", "5461-10921"), owner("shop-3", "10922-16383")));
 
         assertThat(ShardedEvents.between(FORMED, begun))
-                .contains(new NewEvent(false, "SlotMigrationStarted", step.getStep()));
+                .contains(new NewEvent(ClusterEvent.SLOT_MIGRATION_STARTED, step.getStep()));
         assertThat(reasons(begun, begun)).isEmpty();
         begun.setNodes(
                 List.of(owner("shop-0", "0-8191"), owner("shop-1", "8192-16380"), owner("shop-3", "16381-16383")));
         assertThat(ShardedEvents.between(begun, done))
-                .contains(new NewEvent(false, "SlotsMoved", "3 primaries own 5461 slots or one more each"));
+                .contains(new NewEvent(ClusterEvent.SLOTS_MOVED, "3 primaries own 5461 slots or one more each"));
     }
 
     private static NodeStatus owner(String pod, String slots) {
@@ -55,7 +56,9 @@ class ShardedEventsTest {
     }
 
     private static List<String> reasons(RedisClusterStatus before, RedisClusterStatus now) {
-        return ShardedEvents.between(before, now).stream().map(NewEvent::reason).toList();
+        return ShardedEvents.between(before, now).stream()
+                .map(one -> one.reason().name())
+                .toList();
     }
 
     private static RedisClusterStatus status(String ready, String reason, int slots) {
@@ -66,7 +69,7 @@ class ShardedEventsTest {
         status.setReadyReplicas(1);
         status.setNodes(List.of());
         status.setConditions(List.of(new ConditionBuilder()
-                .withType(ClusterConditions.READY)
+                .withType("Ready")
                 .withStatus(ready)
                 .withReason(reason)
                 .build()));

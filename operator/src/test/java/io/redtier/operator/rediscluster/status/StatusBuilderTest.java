@@ -11,6 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.Phase;
@@ -31,7 +34,6 @@ import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.status.ClusterEvents.NewEvent;
-import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -91,10 +93,20 @@ class StatusBuilderTest {
     }
 
     @Test
+    void theServerStaysKnownWithoutAPrimary() {
+        RedisClusterStatus formed = look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
+
+        RedisClusterStatus down = look(List.of(stopped(0), stopped(1), stopped(2)), "10.0.0.0", Set.of());
+
+        assertThat(down.getServer()).isNotNull().isEqualTo(formed.getServer());
+        assertThat(down.getVersion()).startsWith("7.0");
+    }
+
+    @Test
     void aVersionPastItsEndOfSupportIsOnlyAWarning() {
         RedisClusterStatus status = look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
 
-        assertThat(message(status, "EndOfSupport")).contains("Redis 7.0", "Redis 8.2");
+        assertThat(message(status, "EndOfSupport")).contains("Redis 7.0", "Redis 8.8");
         assertThat(status.getPhase()).isEqualTo(Phase.Ready);
         assertThat(ready(status)).isEqualTo("True Serving");
     }
@@ -103,7 +115,10 @@ class StatusBuilderTest {
     void aPrimaryThatClientsDoNotReachIsNotReady() {
         List<NodeView> nodes = List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100));
         barrier = ClientAccess.missing(
-                cluster, List.of(), true, Optional.of(new BlockingError("NameTaken", "Service shop is another's")));
+                cluster,
+                List.of(),
+                true,
+                Optional.of(new BlockingError(ConfigurationApplied.NAME_TAKEN, "Service shop is another's")));
 
         assertThat(look(nodes, "10.0.0.0", ALL))
                 .extracting(RedisClusterStatus::getPhase, StatusBuilderTest::ready)
@@ -148,18 +163,18 @@ class StatusBuilderTest {
         RedisClusterStatus formed = look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
         assertThat(ClusterEvents.between(null, formed, List.of()))
                 .contains(
-                        new NewEvent(false, "FormedCluster", "shop-0 is the first primary"),
-                        new NewEvent(false, "ReplicaAttached", "shop-2 is in sync with shop-0"));
+                        new NewEvent(ClusterEvent.FORMED_CLUSTER, "shop-0 is the first primary"),
+                        new NewEvent(ClusterEvent.REPLICA_ATTACHED, "shop-2 is in sync with shop-0"));
         assertThat(ClusterEvents.between(formed, formed, List.of())).isEmpty();
 
         RedisClusterStatus down = look(List.of(silent(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
         assertThat(ClusterEvents.between(formed, down, List.of()))
-                .extracting(NewEvent::reason)
+                .extracting(one -> one.reason().name())
                 .containsExactly("WaitingForFailover");
 
         RedisClusterStatus switched = look(List.of(stopped(0), primary(1), replica(2, 1, 100)), "10.0.0.1", ALL);
         assertThat(ClusterEvents.between(down, switched, List.of()))
-                .contains(new NewEvent(false, "PrimaryChanged", "the primary changed from shop-0 to shop-1"));
+                .contains(new NewEvent(ClusterEvent.PRIMARY_CHANGED, "the primary changed from shop-0 to shop-1"));
     }
 
     @Test
@@ -188,7 +203,8 @@ class StatusBuilderTest {
     @Test
     void aBlockingErrorIsNamedAndNothingElseIsHidden() {
         ClusterView view = view(cluster, List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0");
-        ClusterState found = found(view, ALL, Optional.of(new BlockingError("Refused", "spec.config.save is refused")));
+        ClusterState found = found(
+                view, ALL, Optional.of(new BlockingError(ConfigurationApplied.REFUSED, "spec.config.save is refused")));
 
         RedisClusterStatus status = StatusBuilder.assemble(cluster, found, List.of(), List.of(), NOW);
 
@@ -198,8 +214,9 @@ class StatusBuilderTest {
 
     @Test
     void volumesOfAnotherClassHideNothing() {
-        Optional<BlockingError> other = Optional.of(new BlockingError(VolumeClasses.OTHER_CLASS, "used as they are"));
-        NodeView absent = new NodeView("shop-2", 2, "", "", State.STOPPED, false, "", Data.NONE);
+        Optional<BlockingError> other =
+                Optional.of(new BlockingError(ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS, "used as they are"));
+        NodeView absent = new NodeView("shop-2", "", "", State.STOPPED, false, "", Data.NONE);
 
         assertThat(configuration(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), other))
                 .isEqualTo("False VolumesOfAnotherClass");
@@ -214,7 +231,7 @@ class StatusBuilderTest {
 
     @Test
     void podsThatDoNotExistRunNothingAndSayWhereToLook() {
-        NodeView absent = new NodeView("shop-1", 1, "", "", State.STOPPED, false, "", Data.NONE);
+        NodeView absent = new NodeView("shop-1", "", "", State.STOPPED, false, "", Data.NONE);
 
         RedisClusterStatus status = look(List.of(stopped(0), absent, stopped(2)), "", Set.of());
 
@@ -250,7 +267,7 @@ class StatusBuilderTest {
 
     @Test
     void whatKeepsNodesFromServingIsNamed() {
-        NodeIssue full = new NodeIssue("MaxClientsReached", "refuses new connections");
+        NodeIssue full = new NodeIssue(Degraded.MAX_CLIENTS_REACHED, "refuses new connections");
         NodeView limited = with(full, primary(0));
         look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
 
@@ -262,7 +279,7 @@ class StatusBuilderTest {
         assertThat(condition(status, "Ready")).isEqualTo("True Serving");
         assertThat(message(status, "Ready")).contains("shop-0 refuses new connections");
 
-        NodeIssue script = new NodeIssue("ScriptRunning", "is blocked by a script");
+        NodeIssue script = new NodeIssue(Degraded.SCRIPT_RUNNING, "is blocked by a script");
         RedisClusterStatus silent = look(List.of(with(script, silent(0)), stopped(1), stopped(2)), "", Set.of());
         assertThat(message(silent, "Ready")).contains("shop-0 is blocked by a script");
     }
@@ -270,7 +287,7 @@ class StatusBuilderTest {
     @ParameterizedTest
     @ValueSource(strings = {"DiskWritesFailing", "MemoryFull", "TooFewReplicas"})
     void aPrimaryThatRejectsWritesIsNotReadyWhileItsPodStillIs(String reason) {
-        NodeIssue issue = new NodeIssue(reason, "rejects writes");
+        NodeIssue issue = new NodeIssue(Degraded.TYPE.reason(reason).orElseThrow(), "rejects writes");
         look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
         assertThat(ready(look(
                         List.of(primary(0), with(issue, replica(1, 0, 100)), replica(2, 0, 100)), "10.0.0.0", ALL)))

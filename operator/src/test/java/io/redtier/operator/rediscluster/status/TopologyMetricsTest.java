@@ -78,7 +78,7 @@ class TopologyMetricsTest {
         status.setSlotsAssigned(slots);
         status.setNodes(List.of(nodes));
         status.setConditions(List.of(new ConditionBuilder()
-                .withType(ClusterConditions.READY)
+                .withType("Ready")
                 .withStatus("True")
                 .withReason(reason)
                 .build()));

@@ -46,7 +46,7 @@ class CertificatesTest {
     private TlsFiles prepare(HasMetadata... objects) {
         Context<RedisCluster> context = ReconciliationContext.with(cluster, objects);
         assertThat(new Certificates(new ClusterMemory(), null, Clock.systemUTC(), CONFIG)
-                        .prepare(cluster, true, context))
+                        .prepare(cluster, false, context))
                 .isEmpty();
         return Certificates.files(context).orElseThrow();
     }

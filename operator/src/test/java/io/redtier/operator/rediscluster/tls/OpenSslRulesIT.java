@@ -118,6 +118,45 @@ class OpenSslRulesIT {
                 .hasValueSatisfying(problem -> assertThat(problem).contains("lacks an extended key usage"));
     }
 
+    @Test
+    void theRootOfCaSecretRefCompletesTheChainOfAnIssuerWithAnOfflineRoot() throws Exception {
+        KeyedCertificate issued = keyed("indirect issuing");
+        assertThat(OpenSslRules.problem(issued.certificate(), read("issuing"), Instant.now())
+                        .orElseThrow())
+                .contains("spec.tls.certManager.caSecretRef");
+        RootCaSecret root = new RootCaSecret("shop", "root", caSecret(read("root")));
+        assertThat(root.problem()).isEmpty();
+
+        for (String provided : List.of(read("issuing"), "")) {
+            String trusted = Authorities.text(root.addTo(caSecret(provided)).getData(), "ca.crt")
+                    .orElseThrow();
+
+            assertThat(OpenSslRules.problem(issued.certificate(), trusted, Instant.now()))
+                    .isEmpty();
+            assertThat(redisWorksWith(issued.normalized(), trusted)).isTrue();
+        }
+        assertThat(new RootCaSecret("shop", "root", caSecret("text")).problem().orElseThrow())
+                .contains("no PEM certificate");
+    }
+
+    @Test
+    void aSelfSignedCertificateWithoutASubjectAsksForACommonName() throws Exception {
+        run("openssl req -x509 -key rsa.key -subj / -addext subjectAltName=critical,DNS:" + HOST + " -out empty.crt");
+
+        assertThat(GivenCertificate.problem(keyed("empty"), read("empty"), List.of(HOST), Instant.now())
+                        .orElseThrow())
+                .contains("set spec.tls.certManager.commonName");
+    }
+
+    private static Secret caSecret(String pem) {
+        return new SecretBuilder()
+                .withNewMetadata()
+                .addToLabels("redtier.io/use", "allowed")
+                .endMetadata()
+                .addToData("ca.crt", encoded(pem))
+                .build();
+    }
+
     private static KeyedCertificate keyed(String certificates) throws IOException {
         return new KeyedCertificate(read(certificates), Files.readString(directory.resolve("rsa.key")));
     }

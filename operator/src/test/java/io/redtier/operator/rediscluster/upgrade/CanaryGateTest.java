@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.Server;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,18 @@ class CanaryGateTest {
     }
 
     @Test
+    void aReleaseOfRedisSaysNothingAboutValkeyWithTheSameNumber() {
+        RedisCluster one = cluster("one", "");
+        RedisCluster two = cluster("two", "");
+        one.getSpec().setServer(Server.Valkey);
+        two.getSpec().setServer(Server.Valkey);
+        List<RedisCluster> all = List.of(cluster("failed", "TakenBack"), cluster("done", "Done"), one, two);
+
+        assertThat(firstOnes.begin(one, "7.2.11", all)).isEmpty();
+        assertThat(firstOnes.begin(two, "7.2.11", all)).contains("shop/one is upgraded first, as the canary");
+    }
+
+    @Test
     void whoIsDeletedIsNotWaitedFor() {
         RedisCluster one = cluster("one", "");
         RedisCluster two = cluster("two", "");
@@ -59,6 +72,7 @@ class CanaryGateTest {
         return Serialization.unmarshal(
                 """
                 metadata: {name: %s, namespace: shop, uid: %s}
+                spec: {}
                 status: %s
                 """.formatted(
                                 name,

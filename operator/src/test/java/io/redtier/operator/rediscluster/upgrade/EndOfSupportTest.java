@@ -2,7 +2,7 @@ package io.redtier.operator.rediscluster.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +17,8 @@ class EndOfSupportTest {
         "Redis 8.0.6, 2026-11-30, false",
         "Redis 8.0.6, 2026-12-01, true",
         "Valkey 8.0.6, 2026-12-01, false",
+        "Valkey 8.1.3, 2030-03-30, false",
+        "Valkey 9.0.1, 2028-10-21, true",
         "Redis 7.0.15, 2026-01-01, true",
         "Redis 7.4.2, 2026-12-01, false",
         "Redis 8.2.1, 2030-08-31, false",
@@ -32,9 +34,10 @@ class EndOfSupportTest {
     void namesEachVersionOnceAndRecommendsOnlyAMaintainedOne() {
         assertThat(message("2027-01-01", "Redis 8.0.2", "Redis 8.2.1", "Redis 8.0.6", "Redis 7.0.15"))
                 .contains("upstream support for Redis 7.0 and Redis 8.0 has ended, including security fixes; set"
-                        + " spec.version or spec.image to a maintained version, such as Redis 8.2");
-        assertThat(message("2031-01-01", "Redis 8.0.2").orElseThrow()).endsWith("a maintained version");
-        assertThat(message("2028-01-01", "Valkey 8.0.1").orElseThrow()).endsWith("a maintained version");
+                        + " spec.version or spec.image to a maintained version, such as Redis 8.8");
+        assertThat(message("2031-01-01", "Redis 8.0.2", "Valkey 8.0.1").orElseThrow())
+                .endsWith("a maintained version");
+        assertThat(message("2028-01-01", "Valkey 8.0.1").orElseThrow()).endsWith("such as Valkey 9.1");
     }
 
     private static Optional<String> message(String day, String... servers) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.conditions.RedisClusterConditions.UsersApplied;
 import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
@@ -51,7 +52,7 @@ class SpecUsersTest {
         assertThat(given.undecided()).containsExactly("a");
         assertThat(given.problems())
                 .containsExactly(new Problem(
-                        "SecretNotAllowed",
+                        UsersApplied.SECRET_NOT_ALLOWED,
                         "spec.auth.users[a].passwordSecretRef: the Secret foreign lacks the opt-in label; to"
                                 + " allow its use, run: kubectl label secret foreign -n shop redtier.io/use=allowed"));
     }
@@ -94,7 +95,7 @@ class SpecUsersTest {
         assertThat(given.users()).extracting(AclUser::name).containsExactly("b");
         assertThat(given.undecided()).containsExactlyInAnyOrder("a", "c", "d");
         assertThat(given.problems())
-                .extracting(Problem::reason)
+                .extracting(one -> one.reason().name())
                 .containsExactly("SecretMissing", "PasswordRefused", "SecretMissing");
         assertThat(given.problems().get(0).message())
                 .isEqualTo(
@@ -113,7 +114,7 @@ class SpecUsersTest {
 
         assertThat(given.users()).isEmpty();
         assertThat(given.problems())
-                .extracting(Problem::reason)
+                .extracting(one -> one.reason().name())
                 .containsOnly("Refused")
                 .hasSize(4);
         assertThat(given.problems().get(3).message())

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.conditions.RedisClusterConditions.UsersApplied;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.users.NodeUsers.Result;
@@ -9,7 +10,7 @@ import io.redtier.operator.rediscluster.users.SpecUsers.Problem;
 import io.redtier.operator.rediscluster.users.UserChange.Define;
 import io.redtier.operator.rediscluster.users.UserChange.Delete;
 import io.redtier.operator.rediscluster.users.UserChange.Why;
-import io.redtier.operator.status.StatusCondition;
+import io.redtier.operator.status.TestConditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ class UserReportTest {
 
     private static final AclUser REPORTS = UserPlans.given("reports", "r", "+gte");
     private static final UserPlan PLAN = UserPlans.plan("secret", REPORTS);
-    private static final List<PodRef> PODS = List.of(PodRef.absent("shop-0", 0), PodRef.absent("shop-1", 1));
+    private static final List<PodRef> PODS = List.of(PodRef.absent("shop-0"), PodRef.absent("shop-1"));
 
     private static Result up(String pod, UserChange... done) {
         return new Result(pod, List.of(done), Map.of(), Optional.empty());
@@ -38,7 +39,7 @@ class UserReportTest {
     @Test
     void allIsWellWhenEveryNodeHasEverybody() {
         assertThat(UserReport.condition(PLAN, PODS, List.of(up("shop-0"), up("shop-1")), false))
-                .isEqualTo(StatusCondition.isTrue(
+                .isEqualTo(TestConditions.isTrue(
                         "UsersApplied",
                         "Applied",
                         "every node has the operator's own users, those of spec.auth.users (reports) and those of 0 workloads with"
@@ -72,13 +73,13 @@ class UserReportTest {
     void whatIsWrongWithTheSpecComesFirst() {
         UserPlan plan = new UserPlan(
                 PLAN.internal(),
-                new SpecUsers(List.of(), Set.of("a"), List.of(new Problem("SecretMissing", "create it"))),
+                new SpecUsers(List.of(), Set.of("a"), List.of(new Problem(UsersApplied.SECRET_MISSING, "create it"))),
                 List.of(),
                 "");
 
         assertThat(UserReport.condition(plan, PODS, List.of(), true))
                 .isEqualTo(
-                        StatusCondition.isFalse(
+                        TestConditions.isFalse(
                                 "UsersApplied",
                                 "SecretMissing",
                                 "create it; until this is fixed, nodes keep the user's previous definition, and all other users are applied"));

@@ -1,6 +1,9 @@
 package io.redtier.quarkus.deployment;
 
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.Capability;
+import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
 import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
@@ -23,6 +26,14 @@ class RedtierProcessor {
                 .setUnremovable()
                 .addBeanClasses(RedtierProducer.class, RedtierSettings.class, PolicyChanges.class)
                 .build();
+    }
+
+    /** By name, because other applications lack the OpenTelemetry API. */
+    @BuildStep
+    void tracing(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
+        if (capabilities.isPresent(Capability.OPENTELEMETRY_TRACER)) {
+            beans.produce(AdditionalBeanBuildItem.unremovableOf("io.redtier.quarkus.tracing.TracingProducer"));
+        }
     }
 
     /** By name, since applications without quarkus-smallrye-health lack what it extends; Quarkus leaves it out there. */

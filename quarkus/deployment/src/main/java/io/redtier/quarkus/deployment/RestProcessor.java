@@ -10,6 +10,7 @@ import io.quarkus.resteasy.reactive.spi.ContainerResponseFilterBuildItem;
 import io.quarkus.resteasy.reactive.spi.ExceptionMapperBuildItem;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
+import io.redtier.runtime.RedisUnavailableException;
 
 /** Limits the requests of applications with quarkus-rest. Names its classes, which only they can load. */
 class RestProcessor {
@@ -42,6 +43,7 @@ class RestProcessor {
                 .build());
         mappers.produce(mapper("RateLimitedMapper", RateLimitedException.class));
         mappers.produce(mapper("LockNotAcquiredMapper", LockNotAcquiredException.class));
+        mappers.produce(mapper("RedisUnavailableMapper", RedisUnavailableException.class));
     }
 
     private static ExceptionMapperBuildItem mapper(String name, Class<? extends Throwable> failure) {

@@ -10,6 +10,10 @@ import static org.hamcrest.Matchers.nullValue;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.quarkus.deployment.Shop.Tenant;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.testing.HttpContract;
+import io.redtier.runtime.testing.Instances;
+import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,17 +21,23 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** First without policies, then with some whose Redis is not there: the application does what it can without. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WithoutRedisIT {
     @RegisterExtension
     static final QuarkusUnitTest APP = new QuarkusUnitTest()
-            .withApplicationRoot(app -> app.addClasses(Shop.class, ShopResource.class))
+            .withApplicationRoot(app -> app.addClasses(Shop.class, ShopResource.class, ContractResource.class))
             .overrideConfigKey("quarkus.cache.type", "redtier")
+            .overrideConfigKey("redtier.command-timeout", "10s")
             .overrideConfigKey("redtier.policy.dir", folder())
             .setLogRecordPredicate(line -> line.getLoggerName().startsWith("io.redtier"))
             .assertLogRecords(lines -> assertThat(lines)
@@ -65,6 +75,7 @@ class WithoutRedisIT {
     }
 
     @Test
+    @Order(1)
     void goesOnAndIsReady() throws IOException {
         goesOn();
         assertThat(redtier.generation()).isZero();
@@ -77,6 +88,19 @@ class WithoutRedisIT {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(given().get("/q/health/ready").asString())
                         .containsPattern("\"unusableNodes\": ?\"a/a 127.0.0.1:[0-9]+ Unreachable\""));
+    }
+
+    @Test
+    @Order(2)
+    void fulfillsTheHttpContract() throws Exception {
+        try (HttpContract contract = new HttpContract()) {
+            Path next = Files.write(policies.resolve("next"), PolicyDocuments.write(contract.policies()));
+            Files.move(next, policies.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
+            await().atMost(Duration.ofSeconds(60)).until(() -> redtier.generation() == HttpContract.GENERATION);
+            Instances.awaitConnected(redtier);
+
+            contract.verify(RestAssured.port, "unavailable");
+        }
     }
 
     private void goesOn() {

@@ -1,2 +1,3 @@
 /** Quarkus' cache annotations on the caches of the policy document. */
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.redtier.quarkus.cache;

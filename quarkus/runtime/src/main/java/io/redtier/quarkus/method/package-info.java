@@ -1,2 +1,3 @@
 /** Annotated methods. */
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.redtier.quarkus.method;

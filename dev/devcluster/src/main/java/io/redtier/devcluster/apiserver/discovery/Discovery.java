@@ -9,6 +9,7 @@ import io.redtier.devcluster.apiserver.object.ApiException;
 import io.redtier.devcluster.apiserver.object.Json;
 import io.redtier.devcluster.apiserver.request.ApiRequest;
 import io.redtier.devcluster.apiserver.request.Responses;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -217,6 +218,8 @@ public final class Discovery {
                 .filter(kind -> kind.group().equals(group))
                 .map(Kind::version)
                 .distinct()
+                // The first one is the preferred version, which is a stable one if there is any.
+                .sorted(Comparator.comparing(version -> !version.matches("v\\d+")))
                 .toList();
     }
 

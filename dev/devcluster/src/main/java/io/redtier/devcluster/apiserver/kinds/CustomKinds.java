@@ -25,7 +25,7 @@ public final class CustomKinds {
     /**
      * Results by the definition's spec. Compiling the rules takes a second, and a test JVM gives the same definitions to many clusters.
      */
-    private static final Map<JsonNode, Map<String, CrdSchema>> SCHEMAS = new ConcurrentHashMap<>();
+    private static final Map<JsonNode, Map<JsonNode, CrdSchema>> SCHEMAS = new ConcurrentHashMap<>();
 
     private static final Set<JsonNode> WITHIN_BUDGET = ConcurrentHashMap.newKeySet();
 
@@ -40,7 +40,7 @@ public final class CustomKinds {
         JsonNode spec = crd.path("spec");
         JsonNode names = spec.path("names");
         String kind = names.path("kind").asText();
-        Map<String, CrdSchema> schemas = SCHEMAS.computeIfAbsent(spec.deepCopy(), any -> new ConcurrentHashMap<>());
+        Map<JsonNode, CrdSchema> schemas = SCHEMAS.computeIfAbsent(spec.deepCopy(), any -> new ConcurrentHashMap<>());
         String storage = StreamSupport.stream(spec.path("versions").spliterator(), false)
                 .filter(version -> version.path("storage").asBoolean())
                 .map(version -> version.path("name").asText())
@@ -67,7 +67,9 @@ public final class CustomKinds {
                     subresources,
                     storage,
                     Kind.STORED_VERBS);
-            CrdSchema schema = schemas.computeIfAbsent(name, any -> CrdSchema.of(typed(crd), name));
+            // Versions with the same schema share its compiled rules.
+            JsonNode content = version.<ObjectNode>deepCopy().retain("schema", "subresources");
+            CrdSchema schema = schemas.computeIfAbsent(content, any -> CrdSchema.of(typed(crd), name));
             kinds.add(new CustomKind(crd.at("/metadata/name").asText(), served, version, schema));
         }
         return kinds;

@@ -170,6 +170,9 @@ public final class Endpoint {
                                 + config.path("kind").asText(""));
             }
             decoding(request).check(target.kind(), config);
+            if (target.subresource().isEmpty() && !reads.exists(target)) {
+                config = webhooks.create(target, config, request.dryRun());
+            }
             Writes.Applied applied = writes.apply(target, config, request.flag("force"), options(request));
             return object(request, target, applied.created() ? 201 : 200, applied.object());
         }
@@ -178,12 +181,8 @@ public final class Endpoint {
         ObjectNode stored = writes.update(
                 target,
                 old -> {
-                    ObjectNode patched = Patches.apply(
-                            Reads.versioned(old, target.kind()),
-                            patch,
-                            request.contentType(),
-                            shapes.of(target.kind()),
-                            custom);
+                    ObjectNode patched =
+                            Patches.apply(old, patch, request.contentType(), shapes.of(target.kind()), custom);
                     decoding(request).checkPatched(target.kind(), patched);
                     return patched;
                 },

@@ -45,6 +45,11 @@ public final class Reads {
         return versioned(object, target.kind());
     }
 
+    /** Returns whether the object exists. */
+    boolean exists(Target target) {
+        return store.get(target.key()) != null;
+    }
+
     /** {@return what the request's selectors match} */
     public static Predicate<JsonNode> selection(ApiRequest request, Target target) {
         Predicate<JsonNode> labels = LabelSelector.parse(request.parameter("labelSelector"));

@@ -78,7 +78,8 @@ public final class Writes {
             if (old == null) {
                 throw ApiException.notFound(target.kind(), target.name());
             }
-            ObjectNode wanted = change.apply(old.deepCopy());
+            ObjectNode wanted =
+                    change.apply(old.deepCopy().put("apiVersion", target.kind().apiVersion()));
             Metadata.address(wanted, target);
             if (!wanted.path("metadata").has("managedFields")) {
                 // A client that leaves them out does not want to reset them; an empty list does.
@@ -135,7 +136,7 @@ public final class Writes {
                 throw ApiException.stale(kind, target.name());
             }
             ObjectNode wanted = ownership.apply(kind, old, config, options.manager(), target.subresource(), force, now);
-            Metadata.address(wanted, target);
+            Metadata.address(wanted.put("apiVersion", kind.apiVersion()), target);
             Metadata.update(wanted, old, kind, false);
             ObjectNode admitted = admit(target, wanted, old);
             return new Applied(save(target, admitted, old, options), false);

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.redis.steps;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MeetAll;
+import io.redtier.runtime.protocol.ClusterNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -39,14 +40,12 @@ final class DirectMeetings {
      * node gets that address next.
      */
     private static void cancelHandshakes(Jedis jedis, List<ShardNode> members) {
-        jedis.clusterNodes()
-                .lines()
-                .map(line -> line.split(" ", 4))
-                .filter(words -> words.length == 4 && words[2].contains("handshake"))
-                .filter(words -> members.stream().noneMatch(member -> words[1].startsWith(member.ip() + ":")))
-                .forEach(words -> {
+        ClusterNode.parseAll(jedis.clusterNodes()).stream()
+                .filter(node -> node.has("handshake"))
+                .filter(node -> members.stream().noneMatch(member -> member.ip().equals(node.ip())))
+                .forEach(node -> {
                     try {
-                        jedis.clusterForget(words[0]);
+                        jedis.clusterForget(node.id());
                     } catch (JedisDataException e) {
                         if (!String.valueOf(e.getMessage()).contains("Unknown node")) {
                             throw e;

@@ -5,9 +5,7 @@ import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.Info;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
+import io.redtier.runtime.protocol.SentinelEntry;
 import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.Jedis;
@@ -39,7 +37,7 @@ final class SentinelSession implements AutoCloseable {
         if (jedis == null) {
             Jedis fresh = connections.sentinel(sentinel.ip(), credentials);
             try {
-                NodeIdentity.require(fresh, credentials, sentinel.pod(), sentinel.uid());
+                NodeIdentity.require(fresh, sentinel.pod(), sentinel.uid());
             } catch (RuntimeException e) {
                 fresh.close();
                 throw e;
@@ -73,14 +71,14 @@ final class SentinelSession implements AutoCloseable {
     /** @param ip where the primary was */
     Progress progress(String ip) {
         try {
-            Map<String, String> primary = open().sentinelMaster(credentials.clusterName());
-            if (!ip.equals(primary.get("ip"))) {
+            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.clusterName()));
+            if (!ip.equals(primary.address().host())) {
                 return Progress.POSSIBLE;
             }
-            if (!flags(primary).contains("failover_in_progress")) {
+            if (!primary.isFailingOver()) {
                 return Progress.NONE;
             }
-            return BEFORE_PROMOTION.contains(primary.getOrDefault("failover-state", "")) && isTilted(open())
+            return BEFORE_PROMOTION.contains(primary.text("failover-state")) && isTilted(open())
                     ? Progress.HALTED
                     : Progress.POSSIBLE;
         } catch (JedisException e) {
@@ -105,17 +103,12 @@ final class SentinelSession implements AutoCloseable {
      */
     boolean isCalmlyWatching(String ip) {
         try {
-            Map<String, String> primary = open().sentinelMaster(credentials.clusterName());
-            return ip.equals(primary.get("ip"))
-                    && Collections.disjoint(flags(primary), List.of("s_down", "o_down", "failover_in_progress"));
+            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.clusterName()));
+            return ip.equals(primary.address().host()) && !primary.isDown() && !primary.isFailingOver();
         } catch (JedisException e) {
             close();
             return false;
         }
-    }
-
-    private static List<String> flags(Map<String, String> primary) {
-        return List.of(primary.getOrDefault("flags", "").split(","));
     }
 
     @Override

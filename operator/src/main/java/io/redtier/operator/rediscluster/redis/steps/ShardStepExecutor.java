@@ -6,7 +6,6 @@ import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.Info;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
-import io.redtier.operator.rediscluster.redis.NodesReply;
 import io.redtier.operator.rediscluster.redis.ReplicationKey;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
@@ -26,6 +25,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.Settle;
 import io.redtier.operator.rediscluster.sharding.ShardStep.ShareKey;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.runtime.protocol.ClusterNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -138,8 +138,8 @@ final class ShardStepExecutor {
     }
 
     private static boolean isReplicaOf(String primaryId, Jedis node) {
-        return NodesReply.parse(node.clusterNodes(), 0, 0).stream()
-                .anyMatch(entry -> entry.self() && entry.primaryId().equals(primaryId));
+        return ClusterNode.parseAll(node.clusterNodes()).stream()
+                .anyMatch(entry -> entry.has("myself") && entry.primaryId().equals(primaryId));
     }
 
     private void move(MoveSlots step, ClusterCredentials credentials) {
@@ -218,7 +218,7 @@ final class ShardStepExecutor {
     private Jedis open(ShardNode node, ClusterCredentials credentials) {
         Jedis jedis = connections.redis(node.ip(), credentials);
         try {
-            NodeIdentity.require(jedis, credentials, node.pod(), node.node().uid());
+            NodeIdentity.require(jedis, node.pod(), node.node().uid());
             if (!jedis.clusterMyId().equals(node.id())) {
                 throw new JedisDataException(node.pod() + " now has a different node ID");
             }

@@ -172,17 +172,16 @@ public class StepExecutor {
     }
 
     private Jedis node(NodeView node, ClusterCredentials credentials) {
-        return identified(connections.redis(node.ip(), credentials), credentials, node.pod(), node.uid());
+        return identified(connections.redis(node.ip(), credentials), node.pod(), node.uid());
     }
 
     private Jedis sentinel(SentinelView sentinel, ClusterCredentials credentials) {
-        return identified(
-                connections.sentinel(sentinel.ip(), credentials), credentials, sentinel.pod(), sentinel.uid());
+        return identified(connections.sentinel(sentinel.ip(), credentials), sentinel.pod(), sentinel.uid());
     }
 
-    private static Jedis identified(Jedis jedis, ClusterCredentials credentials, String pod, String uid) {
+    private static Jedis identified(Jedis jedis, String pod, String uid) {
         try {
-            NodeIdentity.require(jedis, credentials, pod, uid);
+            NodeIdentity.require(jedis, pod, uid);
             return jedis;
         } catch (RuntimeException e) {
             jedis.close();

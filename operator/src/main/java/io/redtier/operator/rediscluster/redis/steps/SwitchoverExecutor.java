@@ -6,15 +6,14 @@ import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
-import io.redtier.operator.rediscluster.redis.SentinelQuery;
+import io.redtier.runtime.protocol.InfoReply;
+import io.redtier.runtime.protocol.SentinelEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.Jedis;
@@ -46,8 +45,6 @@ public class SwitchoverExecutor {
      */
     private static final Duration IDLE = Duration.ofSeconds(1);
 
-    private static final Pattern REPLICA = Pattern.compile("(?m)^slave\\d+:ip=([^,]*),.*state=online,offset=(\\d+),");
-
     private final Connections connections;
 
     public SwitchoverExecutor(Connections connections) {
@@ -64,8 +61,7 @@ public class SwitchoverExecutor {
     public void execute(Switchover step, ClusterCredentials credentials, Consumer<NodeView> promoted) {
         try (Jedis primary = connections.redis(step.primary().ip(), credentials);
                 SentinelSession sentinel = new SentinelSession(connections, step.sentinel(), credentials)) {
-            NodeIdentity.require(
-                    primary, credentials, step.primary().pod(), step.primary().uid());
+            NodeIdentity.require(primary, step.primary().pod(), step.primary().uid());
             requireCandidate(sentinel.open(), step, credentials);
             long began = System.nanoTime();
             WriteFence fence = new WriteFence(primary);
@@ -139,8 +135,8 @@ public class SwitchoverExecutor {
         }
         Set<String> wanted = step.replicas().stream().map(NodeView::ip).collect(Collectors.toSet());
         boolean found = sentinel.sentinelReplicas(credentials.clusterName()).stream()
-                .filter(replica -> wanted.contains(replica.get("ip")))
-                .anyMatch(SentinelQuery::isCandidate);
+                .map(SentinelEntry::new)
+                .anyMatch(replica -> wanted.contains(replica.address().host()) && replica.isCandidate());
         if (!found) {
             throw new JedisDataException(step.sentinel().pod() + " does not know a replica that it can promote yet");
         }
@@ -149,14 +145,12 @@ public class SwitchoverExecutor {
     private static void catchUp(Jedis primary, List<NodeView> replicas) {
         Set<String> wanted = replicas.stream().map(NodeView::ip).collect(Collectors.toSet());
         long offset = NodeIdentity.info(primary).data().offset();
-        await(CATCH_UP, "the replicas did not catch up in " + CATCH_UP.toSeconds() + " s", () -> {
-            Matcher lines = REPLICA.matcher(primary.info("replication"));
-            return lines.results()
-                            .filter(line -> wanted.contains(line.group(1)))
-                            .filter(line -> Long.parseLong(line.group(2)) >= offset)
-                            .count()
-                    >= wanted.size();
-        });
+        String failure = "the replicas did not catch up in " + CATCH_UP.toSeconds() + " s";
+        await(CATCH_UP, failure, () -> InfoReply.parse(primary.info("replication")).replicas().stream()
+                .filter(replica -> replica.online() && replica.offset() >= offset)
+                .map(replica -> replica.address().host())
+                .toList()
+                .containsAll(wanted));
     }
 
     private static NodeView awaitSwitch(Jedis primary, SentinelSession sentinel, WriteFence fence, Switchover step) {

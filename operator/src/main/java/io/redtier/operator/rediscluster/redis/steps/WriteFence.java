@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
-import java.util.regex.Pattern;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
@@ -17,7 +17,6 @@ import redis.clients.jedis.args.ClientPauseMode;
 final class WriteFence {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
-    private static final Pattern CONNECTED = Pattern.compile("(?m)^slave\\d+:.*state=online");
 
     private final String demandedBefore;
     private long pausedAt;
@@ -40,8 +39,9 @@ final class WriteFence {
     }
 
     void demandReplicas(Jedis primary) {
-        long connected =
-                CONNECTED.matcher(primary.info("replication")).results().count();
+        long connected = InfoReply.parse(primary.info("replication")).replicas().stream()
+                .filter(InfoReply.Replica::online)
+                .count();
         primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(connected));
     }
 

@@ -101,7 +101,8 @@ final class Operator {
         if (running) {
             ClusterObservation found = observe();
             if (found.plan().steps().isEmpty() && found.plan().problems().isEmpty()) {
-                found.groups()
+                found.topology()
+                        .groups()
                         .forEach(group -> group.handover().apply("requested").ifPresent(this::execute));
             }
         }
@@ -119,10 +120,10 @@ final class Operator {
         Set<String> ready =
                 found.nodes().stream().filter(NodeView::isUp).map(NodeView::pod).collect(Collectors.toSet());
         state = new ClusterState(Optional.empty(), null, found, ready, Optional.empty(), Optional.empty());
-        tier.size = found.dataPods();
+        tier.size = found.topology().dataPods();
         found.nodes().stream()
                 .filter(NodeView::isUp)
-                .forEach(node -> pod(node).barred = found.barred().contains(node.pod()));
+                .forEach(node -> pod(node).barred = found.sentinels().barred().contains(node.pod()));
         cluster.getStatus().setPrimaryEpoch(RecordedEpoch.next(cluster, plan));
         state.primary().ifPresent(primary -> {
             lastPrimary = primary.pod();

@@ -1,8 +1,11 @@
 package io.redtier.operator.rediscluster.sentinel.accidents;
 
+import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
+import io.redtier.operator.rediscluster.plan.NodeView.Link;
+import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
@@ -158,27 +161,21 @@ final class RedisPod extends Pod {
         State state = !exists() || !running && isManaged() && gated == 0
                 ? State.STOPPED
                 : answers(0) ? State.UP : !running && isManaged() ? State.DOWN : State.UNREACHABLE;
-        Optional<NodeIssue> issue = Optional.of(new NodeIssue("DiskWritesFailing", "rejects writes"))
+        Optional<NodeIssue> issue = Optional.of(new NodeIssue(Degraded.DISK_WRITES_FAILING, "rejects writes"))
                 .filter(any -> diskFull && state == State.UP);
-        return new NodeView(
-                name, ordinal, uid, ip, state, terminating, label, state == State.UP ? data() : Data.NONE, issue);
+        return new NodeView(name, uid, ip, state, terminating, label, state == State.UP ? data() : Data.NONE, issue);
     }
 
     private Data data() {
         long downMillis = linked || isPrimary() ? 0 : unlinked == NEVER ? Long.MAX_VALUE : unlinked * Tier.TICK_MILLIS;
         return new Data(
                 role,
-                history,
-                previous,
-                offset,
+                new Position(history, previous, offset),
                 memory.cardinality(),
-                follows,
-                linked,
+                new Link(follows, linked, false, downMillis),
                 "7.0.15",
-                false,
                 diskFull,
                 false,
-                downMillis,
                 new WriteProgress(fork, changes, runId, 0, backlogStart));
     }
 

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.sentinel.accidents;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.operator.rediscluster.plan.SentinelView.Suspicion;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -213,9 +214,8 @@ final class SentinelPod extends Pod {
                 primary,
                 epoch,
                 settings,
-                downTicks() > 0,
+                new Suspicion(downTicks() > 0, downTicks() * Tier.TICK_MILLIS),
                 false,
-                downTicks() * Tier.TICK_MILLIS,
                 Set.copyOf(others),
                 Set.copyOf(replicas),
                 candidates()

@@ -1,0 +1,2 @@
+/** Normalizes a request and reads the attributes that rate limits match. */
+package io.redtier.httprules.request;

@@ -1,0 +1,122 @@
+package io.redtier.operator.rediscluster;
+
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.execution.LiveConfigSync;
+import io.redtier.operator.rediscluster.execution.LongScripts;
+import io.redtier.operator.rediscluster.execution.SentinelEventSource;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ConfigReconciliation;
+import io.redtier.operator.rediscluster.observation.ObservationStep;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.redis.TopologyObserver;
+import io.redtier.operator.rediscluster.resources.ImageSource;
+import io.redtier.operator.rediscluster.resources.PodTemplates;
+import io.redtier.operator.rediscluster.users.UserReconciliation;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps that observe and configure running Redis nodes and sentinels. Thread-safe. */
+@Singleton
+final class NodeSteps {
+
+    private final ObservationStep observation;
+    private final LiveConfigSync liveConfig;
+    private final UserReconciliation users;
+    private final LongScripts scripts;
+    private final TopologyObserver observer;
+    private final SentinelEventSource sentinels;
+    private final ImageSource images;
+
+    NodeSteps(
+            ObservationStep observation,
+            LiveConfigSync liveConfig,
+            UserReconciliation users,
+            LongScripts scripts,
+            TopologyObserver observer,
+            SentinelEventSource sentinels,
+            OperatorConfig config) {
+        this.observation = observation;
+        this.liveConfig = liveConfig;
+        this.users = users;
+        this.scripts = scripts;
+        this.observer = observer;
+        this.sentinels = sentinels;
+        this.images = ImageSource.of(config);
+    }
+
+    void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
+        observation.warmUp(cluster, context);
+    }
+
+    void ignoreSentinelsIfPaused(Reconciliation pass) {
+        sentinels.stopFollowingIfPaused(pass.cluster);
+    }
+
+    void observe(Reconciliation pass) {
+        pass.observed = observation.observe(pass.cluster, pass.spec.window(), pass.context);
+    }
+
+    /** Sets directives on running Redis nodes, before any Kubernetes object contains them. */
+    void setDirectives(Reconciliation pass) {
+        if (!pass.isPaused() && pass.observed.error().isEmpty()) {
+            pass.observed = configure(pass.cluster, pass.observed, pass.context);
+        }
+        Observed observed = pass.observed;
+        if (!pass.isPaused() && observed.error().isPresent()) {
+            pass.observed = observed.with(observed.configured()
+                    .with(observed.config().allowWrites(liveConfig, observed.credentials(), observed.nodes())));
+        }
+    }
+
+    private Observed configure(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
+        ConfigReconciliation.Result result =
+                observed.config().apply(liveConfig, observed.credentials(), observed.nodes(), observed.pods());
+        Optional<BlockingError> error = result.refusal();
+        // The rollout of a new template needs the replicas that the same edit removes.
+        boolean begins = !observed.needsCopies()
+                && ClusterSpec.dataPods(cluster) < observed.pods().dataReplicas()
+                && result.accepted()
+                        .filter(config -> PodTemplates.areNews(cluster, config, images, context))
+                        .isPresent();
+        boolean needsCopies = observed.needsCopies() || begins;
+        Observed next = error.isPresent() || begins
+                ? observation.observe(cluster, error, observed.credentials(), observed.config(), needsCopies, context)
+                : observed;
+        return next.with(result);
+    }
+
+    void updateUsers(Reconciliation pass) {
+        Observed seen = pass.observed;
+        users.apply(pass.cluster, seen.pods(), seen.credentials(), seen.config().readings(), pass.context);
+        pass.status.add(users.condition(pass.cluster, pass.context));
+    }
+
+    void killOverdueScripts(Reconciliation pass) {
+        if (!pass.isPaused()) {
+            scripts.killOverdue(pass.cluster, pass.observed.pods(), pass.state.nodes(), pass.observed.credentials());
+        }
+    }
+
+    void rewriteDamagedFiles(Reconciliation pass) {
+        if (!pass.isPaused()) {
+            observer.aofRewrites().startDue(pass.state.nodes(), pass.observed.credentials());
+        }
+    }
+
+    void listenToSentinels(Reconciliation pass) {
+        if (ClusterSpec.hasSentinels(pass.cluster)) {
+            List<NodeView> followed =
+                    pass.isPaused() ? List.of() : pass.observed.nodes().nodes();
+            sentinels.listen(
+                    pass.cluster,
+                    pass.observed.credentials(),
+                    pass.state.observation().sentinels().addresses(),
+                    followed);
+        }
+    }
+}

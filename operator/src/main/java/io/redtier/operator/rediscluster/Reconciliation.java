@@ -1,0 +1,62 @@
+package io.redtier.operator.rediscluster;
+
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.migration.follow.RecordStore;
+import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
+import io.redtier.operator.rediscluster.execution.PlanExecution.Outcome;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.status.StatusDraft;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The state of one reconciliation. Each step reads what the earlier steps have stored here. Not thread-safe. */
+final class Reconciliation {
+
+    /** The working copy. A step may replace its spec or status, but must not modify the spec that it shares. */
+    final RedisCluster cluster = new RedisCluster();
+
+    final Context<RedisCluster> context;
+    final StatusDraft status = new StatusDraft();
+
+    EffectiveSpec spec;
+    Optional<RecordStore> source;
+    Observed observed;
+
+    /** The steps of the plan that were executed early, so that the Services follow the primary. */
+    List<Step> relabeled;
+
+    /** What keeps the spec from being applied. */
+    Optional<BlockingError> error;
+
+    ClusterState state;
+    Outcome executed = Outcome.nothing();
+
+    /** Replaces the usual time until the next reconciliation. */
+    Optional<Duration> retryAfter = Optional.empty();
+
+    /** A step that sets the result is the last one. */
+    UpdateControl<RedisCluster> result;
+
+    Reconciliation(RedisCluster resource, Context<RedisCluster> context) {
+        this.context = context;
+        cluster.setMetadata(resource.getMetadata());
+        cluster.setSpec(resource.getSpec());
+        cluster.setStatus(resource.getStatus());
+    }
+
+    boolean isPaused() {
+        return ClusterSpec.isPaused(cluster);
+    }
+
+    /** Passes a value, by its class, to the features and dependent resources that read the context. */
+    void share(Object value) {
+        context.managedWorkflowAndDependentResourceContext().put(value.getClass(), value);
+    }
+}

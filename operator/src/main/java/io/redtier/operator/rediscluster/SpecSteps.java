@@ -1,0 +1,53 @@
+package io.redtier.operator.rediscluster;
+
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.migration.follow.FollowStep;
+import io.redtier.operator.rediscluster.adoption.AdoptionStep;
+import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.status.EventRecorder;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+
+/** The steps that determine which objects and which spec a reconciliation works with. Thread-safe. */
+@Singleton
+final class SpecSteps {
+
+    private final StatusReport report;
+    private final Certificates certificates;
+    private final Clock clock;
+    private final AdoptionStep adoption;
+
+    SpecSteps(
+            StatusReport report, Certificates certificates, Clock clock, ClusterMemory memory, EventRecorder recorder) {
+        this.report = report;
+        this.certificates = certificates;
+        this.clock = clock;
+        this.adoption = new AdoptionStep(memory, recorder, clock);
+    }
+
+    void adoptObjects(Reconciliation pass) {
+        AdoptionStep.Outcome adopted = adoption.apply(pass.cluster, pass.context);
+        adopted.status().ifPresent(status -> report.correct(pass.cluster, status, pass.context));
+        adopted.retryAfter()
+                .ifPresent(delay ->
+                        pass.result = UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(delay));
+    }
+
+    void recallSourceRecord(Reconciliation pass) {
+        pass.source = FollowStep.records(pass.cluster, pass.context);
+        pass.source
+                .flatMap(records -> FollowStep.recall(pass.cluster, records))
+                .ifPresent(status -> report.correct(pass.cluster, status, pass.context));
+    }
+
+    void resolveEffectiveSpec(Reconciliation pass) {
+        RedisCluster cluster = pass.cluster;
+        pass.spec = EffectiveSpec.resolve(cluster, certificates.firstExpiry(cluster), clock.instant(), pass.context);
+        cluster.setSpec(pass.spec.override(cluster.getSpec()));
+        pass.share(cluster);
+    }
+}

@@ -1,0 +1,128 @@
+package io.redtier.operator.rediscluster;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.quarkus.arc.All;
+import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.TlsStatus;
+import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.OperatorConfig.RedisClusterSettings;
+import io.redtier.operator.acl.PasswordConsent;
+import io.redtier.operator.rediscluster.execution.SentinelEventSource;
+import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
+import io.redtier.operator.rediscluster.memory.LastResults;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ConditionSource;
+import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.model.ReferencedSecrets;
+import io.redtier.operator.rediscluster.observation.ConfigReconciliation;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.status.SpecWarnings;
+import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.upgrade.RunningServer;
+import io.redtier.operator.rediscluster.users.UserReconciliation;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The steps that assemble and write the status. Thread-safe. */
+@Singleton
+final class StatusSteps {
+
+    private final StatusReport report;
+    private final List<ConditionSource> sources;
+    private final ReferencedSecrets secrets;
+    private final SentinelEventSource sentinels;
+    private final Clock clock;
+    private final RedisClusterSettings settings;
+
+    StatusSteps(
+            StatusReport report,
+            @All List<ConditionSource> sources,
+            ReferencedSecrets secrets,
+            SentinelEventSource sentinels,
+            Clock clock,
+            OperatorConfig config) {
+        this.report = report;
+        this.sources = sources;
+        this.secrets = secrets;
+        this.sentinels = sentinels;
+        this.clock = clock;
+        this.settings = config.rediscluster();
+    }
+
+    void collectConditions(Reconciliation pass) {
+        pass.share(pass.observed);
+        pass.share(pass.state);
+        sources.stream()
+                .flatMap(source -> source.report(pass.cluster, pass.context).stream())
+                .sorted(Comparator.comparing(StatusCondition::type))
+                .forEach(condition -> pass.status.add(Optional.of(condition)));
+    }
+
+    void reportDoubtfulValues(Reconciliation pass) {
+        pass.status.warnAbout(LastResults.of(pass.context, new SpecWarnings(pass.cluster.getSpec())));
+        pass.status.warnAbout(pass.observed.configured().unknown());
+        pass.status.warnAbout(RunningServer.warnings(pass.cluster, settings.imageRepository()));
+    }
+
+    void reportPasswords(Reconciliation pass) {
+        RedisCluster cluster = pass.cluster;
+        Function<String, Secret> byName = name -> secrets.get(cluster, name);
+        List<String> unlabelled = PasswordConsent.withoutConsent(cluster, byName);
+        pass.status.add(Optional.of(PasswordConsent.condition(cluster, byName)));
+        pass.status.edit(status -> status.setUnlabelledPasswords(unlabelled.isEmpty() ? null : unlabelled));
+        if (Passwords.boundUser(cluster, pass.context).isEmpty()) {
+            pass.status.edit(status -> status.setBinding(null));
+        } else if (ClusterSpec.hasPassword(cluster)) {
+            UserReconciliation.files(pass.context)
+                    .rotation()
+                    .at()
+                    .ifPresent(
+                            at -> pass.status.edit(status -> status.getBinding().setPasswordRotatedAt(at.toString())));
+        }
+    }
+
+    void reportEndpoints(Reconciliation pass) {
+        ExternalAccessCondition.endpoint(pass.cluster, pass.context)
+                .ifPresent(address ->
+                        pass.status.edit(status -> status.getEndpoints().setExternal(address)));
+    }
+
+    void reportTls(Reconciliation pass) {
+        ConfigReconciliation config = pass.observed.config();
+        Certificates.files(pass.context).ifPresent(files -> {
+            TlsStatus tls = new TlsStatus();
+            tls.setEnabled(config.speaksTls(pass.observed.configured()));
+            tls.setNotAfter(files.notAfter().toString());
+            pass.status.edit(status -> status.setTls(tls));
+        });
+        config.tls()
+                .planned(ClusterSpec.wantsTls(pass.cluster), settings.fileRefresh())
+                .ifPresent(step -> pass.status.edit(
+                        status -> status.setPlan(Stream.concat(status.getPlan().stream(), Stream.of(step))
+                                .toList())));
+    }
+
+    void writeStatus(Reconciliation pass) {
+        List<Step> done = pass.observed.configured().with(pass.executed.done()).done();
+        ReconciliationPace pace = new ReconciliationPace(settings.resync(), settings.retry());
+        Duration next = pass.retryAfter.orElseGet(() -> pace.next(pass.state, clock.millis()));
+        pass.result = report.conclude(pass.cluster, pass.state, done, pass.status)
+                .rescheduleAfter(pass.executed.goesOn() ? Duration.ofMillis(1) : next);
+        if (pass.context
+                .getPrimaryCache()
+                .get(ResourceID.fromResource(pass.cluster))
+                .isEmpty()) {
+            // The RedisCluster was deleted meanwhile, so no event would release what this reconciliation created.
+            sentinels.onResourceDeleted(pass.cluster);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.redtier.operator.rediscluster;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.migration.follow.FollowStep;
+import io.redtier.operator.rediscluster.execution.PlanExecution;
+import io.redtier.operator.rediscluster.execution.PromotionLabels;
+import io.redtier.operator.rediscluster.execution.SentinelEventSource;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.memory.LastResults;
+import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.TopologyObserver;
+import io.redtier.operator.rediscluster.resources.Informers;
+import io.redtier.operator.rediscluster.status.DiscardReport;
+import io.redtier.operator.rediscluster.status.StatusReport;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/** Runs the steps of a reconciliation, and releases the state of deleted RedisClusters. Thread-safe. */
+@Singleton
+final class StepRunner {
+
+    private final SentinelEventSource sentinels;
+    private final StatusReport report;
+    private final NamespaceShares shares;
+    private final Slot<LastResults> results;
+    private final Slot<Boolean> hasObserved;
+
+    StepRunner(
+            SentinelEventSource sentinels,
+            StatusReport report,
+            ClusterMemory memory,
+            @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
+        this.sentinels = sentinels;
+        this.report = report;
+        this.shares = new NamespaceShares(threads);
+        this.results = memory.slot();
+        this.hasObserved = memory.slot();
+    }
+
+    @Produces
+    @Singleton
+    static SentinelEventSource sentinels(
+            Connections connections,
+            TopologyObserver observer,
+            PlanExecution execution,
+            ClusterMemory memory,
+            StatusReport report,
+            DiscardReport discards,
+            FollowStep follow,
+            KubernetesClient client) {
+        return new SentinelEventSource(connections, new PromotionLabels(observer, execution), deleted -> {
+            memory.drop(deleted.getMetadata().getUid());
+            observer.disconnect(deleted.getMetadata().getUid());
+            report.removeMetrics(deleted);
+            discards.removeMetrics(deleted);
+            follow.forget(deleted, client);
+        });
+    }
+
+    List<EventSource<?, RedisCluster>> eventSources(EventSourceContext<RedisCluster> context) {
+        List<EventSource<?, RedisCluster>> all = new ArrayList<>(Informers.of(context));
+        all.add(sentinels);
+        return all;
+    }
+
+    UpdateControl<RedisCluster> run(
+            List<Consumer<Reconciliation>> steps, RedisCluster resource, Context<RedisCluster> context) {
+        return shares.use(resource.getMetadata().getNamespace(), () -> {
+                    LastResults last =
+                            results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
+                    Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
+                    for (int i = 0; pass.result == null; i++) {
+                        try {
+                            steps.get(i).accept(pass);
+                        } finally {
+                            // After a failure, the status that is marked as outdated must include what was written.
+                            resource.setStatus(pass.cluster.getStatus());
+                        }
+                    }
+                    return pass.result;
+                })
+                .orElseGet(() -> UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(Duration.ofMillis(200)));
+    }
+
+    /** Records that this process has observed the Redis nodes as the leader. */
+    void markObserved(Reconciliation pass) {
+        hasObserved.put(pass.cluster.getMetadata().getUid(), true);
+    }
+
+    void reportUnobserved(RedisCluster cluster, Context<RedisCluster> context) {
+        if (!hasObserved.getOrDefault(cluster.getMetadata().getUid(), false)) {
+            report.reportOutdated(
+                    cluster, "a new operator leader was elected and has not reconciled this RedisCluster yet", context);
+        }
+    }
+
+    /** Returns the status that is marked as outdated; empty if there is nothing to write. */
+    Optional<RedisCluster> failed(RedisCluster cluster, Exception e) {
+        return report.outdated(cluster, "reconciliation failed and will be retried: " + e.getMessage());
+    }
+}

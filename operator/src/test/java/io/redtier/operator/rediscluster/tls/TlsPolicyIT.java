@@ -1,0 +1,120 @@
+package io.redtier.operator.rediscluster.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.crds.rediscluster.CipherSuite;
+import io.redtier.crds.rediscluster.TlsSpec;
+import io.redtier.operator.ServerLine;
+import io.redtier.runtime.tls.PemContext;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.Jedis;
+
+/** A running server takes the directives of a policy, and then accepts exactly its cipher suites. */
+class TlsPolicyIT {
+
+    private final KeyedCertificate ca = CertificateIssuer.authority("policy", Instant.now());
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void acceptsOnlyTheCipherSuitesOfThePolicy(ServerLine server) throws Exception {
+        server.assumeHere();
+        int port = freePort();
+        int tlsPort = freePort();
+        SSLContext client = PemContext.of(ca.certificate(), "");
+        Process process = start(server, port, tlsPort);
+        try (Jedis redis = new Jedis("127.0.0.1", port, 60_000)) {
+            for (CipherSuite suite : CipherSuite.values()) {
+                if (suite == CipherSuite.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256) {
+                    issue("RSA", 2048);
+                }
+                TlsSpec spec = new TlsSpec();
+                spec.setCipherSuites(
+                        suite.name().startsWith("TLS_ECDHE")
+                                ? List.of(CipherSuite.TLS_AES_256_GCM_SHA384, suite)
+                                : List.of(suite));
+                redis.configSet("tls-protocols", "");
+                redis.configSet(TlsPolicy.of(spec).directives());
+
+                assertThat(accepted(client, tlsPort)).isEqualTo(spec.getCipherSuites());
+            }
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    private static List<CipherSuite> accepted(SSLContext client, int port) {
+        List<CipherSuite> accepted = new ArrayList<>();
+        for (CipherSuite suite : CipherSuite.values()) {
+            if (connects(client, port, suite)) {
+                accepted.add(suite);
+            }
+        }
+        return accepted;
+    }
+
+    private static boolean connects(SSLContext client, int port, CipherSuite suite) {
+        try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", port)) {
+            socket.setEnabledCipherSuites(new String[] {suite.name()});
+            socket.startHandshake();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void issue(String algorithm, int bits) throws Exception {
+        KeyPairGenerator keys = KeyPairGenerator.getInstance(algorithm);
+        keys.initialize(bits);
+        KeyedCertificate certificate =
+                CertificateIssuer.node(ca, "redis", List.of("127.0.0.1"), keys.generateKeyPair(), Instant.now());
+        Files.writeString(directory.resolve("tls.crt"), certificate.certificate());
+        Files.writeString(directory.resolve("tls.key"), certificate.key());
+    }
+
+    private Process start(ServerLine server, int port, int tlsPort) throws Exception {
+        issue("EC", 256);
+        Files.writeString(directory.resolve("redis.conf"), """
+                bind 127.0.0.1
+                port %s
+                tls-port %s
+                tls-cert-file tls.crt
+                tls-key-file tls.key
+                tls-auth-clients no
+                """.formatted(port, tlsPort));
+        Path log = directory.resolve("redis.log");
+        Process process = new ProcessBuilder(server.program(), "redis.conf")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        await("the server listens or exits")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> !process.isAlive() || Files.readString(log).contains("Ready to accept"));
+        assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+        return process;
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}

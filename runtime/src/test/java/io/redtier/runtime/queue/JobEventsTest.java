@@ -1,0 +1,41 @@
+package io.redtier.runtime.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.runtime.JobEvent;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class JobEventsTest {
+    private static final JobEvent WITH_RESULT =
+            new JobEvent(JobEvent.Type.Completed, "a\nb", 1, 0, null, "{\n\"sent\":true}");
+    private static final String RELEASED =
+            "{\"type\":\"Completed\",\"id\":\"a\\nb\",\"attempt\":1,\"progress\":0,\"error\":null}";
+
+    @Test
+    void anEventKeepsItsResult() {
+        assertThat(JobEvents.decode(text(WITH_RESULT))).isEqualTo(WITH_RESULT);
+    }
+
+    @Test
+    void anEventWithoutAResultHasTheReleasedFormat() {
+        JobEvent event = new JobEvent(JobEvent.Type.Completed, "a\nb", 1, 0, null);
+
+        assertThat(text(event)).isEqualTo(RELEASED);
+        assertThat(JobEvents.decode(RELEASED)).isEqualTo(event);
+    }
+
+    /** The event of versions 0.1.0 to 0.3.0, which read it with a default ObjectMapper. */
+    record ReleasedEvent(JobEvent.Type type, String id, int attempt, int progress, String error) {}
+
+    @Test
+    void aReleasedLibraryIgnoresTheResult() throws Exception {
+        assertThat(new ObjectMapper().readValue(text(WITH_RESULT), ReleasedEvent.class))
+                .isEqualTo(new ReleasedEvent(JobEvent.Type.Completed, "a\nb", 1, 0, null));
+    }
+
+    private static String text(JobEvent event) {
+        return new String(JobEvents.encode(event), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,2 @@
+/** Assembles the programs of the sidecar image. */
+package io.redtier.image;

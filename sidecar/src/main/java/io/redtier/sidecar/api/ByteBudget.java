@@ -1,0 +1,80 @@
+package io.redtier.sidecar.api;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Lets calls use a fixed amount of memory, in order of arrival. For one event loop. */
+final class ByteBudget {
+    private final int total;
+    private final Deque<Reservation> waiting = new ArrayDeque<>();
+    private int free;
+    private boolean granting;
+
+    ByteBudget(int total) {
+        this.total = total;
+        this.free = total;
+    }
+
+    /** Memory that one call uses or waits for. */
+    final class Reservation {
+        private final Promise<Void> granted = Promise.promise();
+        private int bytes;
+        private boolean held;
+
+        Future<Void> granted() {
+            return granted.future();
+        }
+
+        /** Enlarges a granted reservation; false if that would have to wait. */
+        boolean tryGrowTo(int needed) {
+            int more = Math.max(0, needed - bytes);
+            if (more > free) {
+                return false;
+            }
+            free -= more;
+            bytes += more;
+            return true;
+        }
+
+        /** Returns the memory, or stops waiting for it. May be called more than once. */
+        void release() {
+            if (held) {
+                held = false;
+                free += bytes;
+            } else {
+                waiting.remove(this);
+            }
+            grant();
+        }
+    }
+
+    /** Reserves memory until the call has finished. More than the total counts as the total. */
+    Reservation reserve(Call call, long bytes) {
+        Reservation reservation = new Reservation();
+        reservation.bytes = (int) Math.min(bytes, total);
+        call.onFinish(reservation::release);
+        waiting.add(reservation);
+        grant();
+        return reservation;
+    }
+
+    /** A call may finish as soon as it is granted memory, so this loop must not recurse. */
+    private void grant() {
+        if (granting) {
+            return;
+        }
+        granting = true;
+        try {
+            while (!waiting.isEmpty() && waiting.peek().bytes <= free) {
+                Reservation next = waiting.remove();
+                free -= next.bytes;
+                next.held = true;
+                next.granted.complete();
+            }
+        } finally {
+            granting = false;
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.redtier.sidecar.api;
+
+import io.micrometer.core.instrument.Counter;
+import io.redtier.runtime.AsyncCache;
+import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.CacheSteps.Claim;
+import io.redtier.runtime.CacheSteps.Found;
+import io.redtier.runtime.CacheSteps.Read;
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RawJson;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.sidecar.http.RequestBatcher;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Answers a read with the value, or with the lease to load it. Small values are read in batches, and large ones within the
+ * memory budget. For one event loop.
+ */
+final class CacheReads {
+    /** Values of this size and above need the budget. */
+    private static final int LARGE = 8 << 10;
+
+    private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
+    private static final Read<RawJson> UNANSWERED = new Read<>(null, false);
+
+    private final Handles handles;
+    private final Leases leases;
+    private final ApiLimits limits;
+    private final ByteBudget budget;
+    private final Capacity misses;
+    private final RequestBatcher<Reading, Read<RawJson>> batcher;
+
+    private record Reading(
+            Call call, String key, CacheEntry policy, CacheSteps<RawJson> steps, boolean lease, boolean refresh) {
+
+        /** Only a claim finds a change that waits to be written behind. */
+        boolean claims() {
+            return lease || policy.writeBehind() != null;
+        }
+    }
+
+    CacheReads(
+            Vertx vertx,
+            WorkerExecutor workers,
+            Handles handles,
+            Leases leases,
+            ApiLimits limits,
+            ByteBudget budget,
+            Counter shed) {
+        this.handles = handles;
+        this.leases = leases;
+        this.limits = limits;
+        this.budget = budget;
+        this.misses = new Capacity(limits.misses(), "cache reads that wait for a load", shed);
+        this.batcher = new RequestBatcher<>(vertx, workers, CacheReads::findAll, (reading, read) -> reading.call()
+                .guarded(() -> onRead(reading, read == null ? UNANSWERED : read)));
+    }
+
+    List<Route> routes() {
+        return List.of(Route.of(HttpMethod.GET, "/v1/caches/{cache}/keys/{key}", this::read, "lease", "refresh"));
+    }
+
+    private void read(Call call) {
+        CacheEntry policy = handles.valuesOf(call);
+        call.trace().startRead(call.name());
+        Reading reading = new Reading(
+                call,
+                call.key(),
+                policy,
+                handles.steps(call.name()),
+                call.target().flag("lease", true),
+                call.target().flag("refresh", false));
+        reading.steps().requested(reading.key());
+        batcher.noteArrival();
+        Found<RawJson> near = reading.steps().findNear(reading.key());
+        if (near == null) {
+            batcher.send(reading);
+        } else {
+            onRead(reading, new Read<>(near, true));
+        }
+    }
+
+    private static List<Read<RawJson>> findAll(List<Reading> batch) {
+        Map<CacheSteps<RawJson>, List<Integer>> byCache = new HashMap<>();
+        for (int i = 0; i < batch.size(); i++) {
+            byCache.computeIfAbsent(batch.get(i).steps(), steps -> new ArrayList<>())
+                    .add(i);
+        }
+        List<Read<RawJson>> reads = new ArrayList<>(Collections.nCopies(batch.size(), UNANSWERED));
+        byCache.forEach((steps, indices) -> {
+            List<Read<RawJson>> found =
+                    steps.findAll(indices.stream().map(i -> batch.get(i).key()).toList(), LARGE, false);
+            for (int i = 0; i < indices.size(); i++) {
+                reads.set(indices.get(i), found.get(i));
+            }
+        });
+        return reads;
+    }
+
+    private void onRead(Reading reading, Read<RawJson> read) {
+        if (read.found() != null) {
+            reading.steps().used(read.found());
+            hit(reading, read.found(), false);
+        } else if (reading.claims() && (read.complete() || hasNothingToRead(reading.policy()))) {
+            claim(reading);
+        } else if (read.complete() && reading.policy().negativeTtl() == null) {
+            answer(reading.call(), "miss", null);
+        } else {
+            readAlone(reading);
+        }
+    }
+
+    /** A claim does not see the stale values that reads have left in the near cache. */
+    private boolean hasNothingToRead(CacheEntry policy) {
+        return policy.onRedisFailure().mode() != CacheEntry.OnRedisFailure.Mode.ServeStale
+                && !handles.isReachable(policy);
+    }
+
+    /** For a value that is large or a Hash, and for an absence, which a batch does not tell from a miss. */
+    private void readAlone(Reading reading) {
+        Call call = reading.call();
+        ByteBudget.Reservation memory = budget.reserve(call, reading.policy().usualMaxValueSize());
+        memory.granted()
+                .compose(granted -> call.blocking(() -> find(reading)))
+                .onComplete(done -> call.guarded(() -> {
+                    if (done.result() != null) {
+                        hit(reading, done.result(), true);
+                        return;
+                    }
+                    memory.release();
+                    boolean bypasses = reading.policy().onRedisFailure().mode() != CacheEntry.OnRedisFailure.Mode.Fail;
+                    if (done.failed() && !(bypasses && done.cause() instanceof RedisUnavailableException)) {
+                        call.fail(done.cause());
+                    } else if (reading.claims()) {
+                        claim(reading);
+                    } else {
+                        answer(call, done.failed() ? "bypass" : "miss", null);
+                    }
+                }));
+    }
+
+    private Found<RawJson> find(Reading reading) {
+        if (reading.call().hasHungUp()) {
+            return null;
+        }
+        checkSize(reading);
+        if (!reading.claims()) {
+            Lookup<RawJson> cached = reading.steps().lookup(reading.key());
+            return cached == null ? null : new Found<>(cached.value(), cached.source(), false);
+        }
+        Found<RawJson> found = reading.steps().find(reading.key());
+        if (found != null) {
+            reading.steps().used(found);
+        }
+        return found;
+    }
+
+    private void checkSize(Reading reading) {
+        if (reading.policy().usualMaxValueSize() > limits.bodyBytes()
+                && reading.policy().storage().format() == CacheEntry.Storage.Format.Json
+                && reading.steps().size(reading.key()) > limits.bodyBytes() + LARGE) {
+            throw ApiException.tooLarge("the cached value exceeds " + limits.bodyBytes()
+                    + " bytes, the most that the local API serves; lower storage.maxValueSize");
+        }
+    }
+
+    private void claim(Reading reading) {
+        Call call = reading.call();
+        if (call.hasHungUp()) {
+            call.finish();
+            return;
+        }
+        AsyncCache<RawJson> cache = handles.cache(call.name());
+        misses.takeFor(call);
+        call.then(call.async(cache.claim(reading.key())), claim -> onClaim(reading, claim));
+    }
+
+    private void onClaim(Reading reading, Claim<RawJson> claim) {
+        if (claim.found() != null) {
+            hit(reading, claim.found(), false);
+            return;
+        }
+        if (claim.lease() != null && !reading.lease()) {
+            reading.call()
+                    .then(Leases.release(reading.call(), claim.lease()), done -> answer(reading.call(), "miss", null));
+            return;
+        }
+        String lease = claim.lease() == null ? null : leases.offer(reading.call(), reading.policy(), claim.lease());
+        answer(reading.call(), lease == null ? "bypass" : "miss", lease);
+    }
+
+    /** @param reserved whether the call has memory for a large value */
+    private void hit(Reading reading, Found<RawJson> found, boolean reserved) {
+        Call call = reading.call();
+        if (!reserved && found.value() != null && found.value().bytes() >= LARGE) {
+            call.then(budget.reserve(call, found.value().bytes()).granted(), granted -> hit(reading, found, true));
+        } else if (found.refreshDue() && reading.refresh()) {
+            call.then(
+                    call.blocking(() -> reading.steps().claimAnew(reading.key(), true))
+                            .otherwiseEmpty(),
+                    lease -> send(call, found, lease == null ? null : leases.offer(call, reading.policy(), lease)));
+        } else {
+            send(call, found, null);
+        }
+    }
+
+    private void send(Call call, Found<RawJson> found, String lease) {
+        byte[] value = found.value() == null ? NULL : found.value().toBytes();
+        if (value.length >= LARGE) {
+            call.after(limits.transfer(), call::abort);
+        }
+        String status = found.source() == Lookup.Source.STALE ? "stale" : "hit";
+        call.trace().readResult(status);
+        call.json(200, JsonSplice.with(outcome(status, lease), "value", value));
+    }
+
+    private static void answer(Call call, String status, String lease) {
+        call.trace().readResult(status);
+        call.json(200, outcome(status, lease));
+    }
+
+    private static JsonObject outcome(String status, String lease) {
+        JsonObject outcome = new JsonObject().put("status", status);
+        return lease == null ? outcome : outcome.put("lease", lease);
+    }
+}

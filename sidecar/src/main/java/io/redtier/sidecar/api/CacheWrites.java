@@ -1,0 +1,150 @@
+package io.redtier.sidecar.api;
+
+import io.redtier.runtime.AsyncCache;
+import io.redtier.runtime.CacheLease;
+import io.redtier.runtime.RawJson;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.TagNames;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** Stores and invalidates cached values. For one event loop. */
+final class CacheWrites {
+    private static final String KEY = "/v1/caches/{cache}/keys/{key}";
+
+    private final Handles handles;
+    private final Leases leases;
+    private final RequestBodies bodies;
+
+    /** @param ttl null for the policy's */
+    private record Write(RawJson value, List<String> tags, Duration ttl) {}
+
+    CacheWrites(Handles handles, Leases leases, RequestBodies bodies) {
+        this.handles = handles;
+        this.leases = leases;
+        this.bodies = bodies;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(HttpMethod.PUT, KEY, this::put, "lease", "ttl", "tag"),
+                Route.of(HttpMethod.DELETE, KEY, this::invalidate),
+                Route.of(HttpMethod.DELETE, KEY + "/leases/{lease}", this::release),
+                Route.of(HttpMethod.POST, "/v1/caches/{cache}/purge", this::purge),
+                Route.of(HttpMethod.POST, "/v1/tags/invalidate", this::invalidateTags));
+    }
+
+    private void put(Call call) {
+        CacheEntry policy = handles.valuesOf(call);
+        String lease = call.target().text("lease");
+        if (lease == null) {
+            overwrite(call, policy);
+        } else {
+            storeLoaded(call, policy, leases.take(call, lease));
+        }
+    }
+
+    /** The lease ends in any case, so that waiting callers need not wait for it to expire. */
+    private void storeLoaded(Call call, CacheEntry policy, CacheLease<RawJson> lease) {
+        Future<Boolean> stored = write(call, policy)
+                .compose(write -> call.blocking(() -> lease.tagged(write.tags())
+                        .store(write.value(), write.ttl() == null ? policy.ttl() : write.ttl())))
+                .recover(failure -> Leases.release(call, lease).transform(released -> Future.failedFuture(failure)));
+        call.then(stored, done -> answer(call, done));
+    }
+
+    private void overwrite(Call call, CacheEntry policy) {
+        AsyncCache<RawJson> cache = handles.cache(call.name());
+        Future<Boolean> stored = write(call, policy)
+                .compose(write -> call.async(view(cache, write).put(call.key(), write.value())))
+                // The library gives one answer for a value that the policy rejects and for an unavailable Redis.
+                .compose(done -> done
+                        ? Future.succeededFuture(true)
+                        : invalidated(call, cache).map(false))
+                .recover(failure -> ApiException.isTooLarge(failure)
+                        ? invalidated(call, cache).compose(removed -> Future.failedFuture(failure))
+                        : Future.failedFuture(failure));
+        call.then(stored, done -> answer(call, done));
+    }
+
+    private static AsyncCache<RawJson> view(AsyncCache<RawJson> cache, Write write) {
+        AsyncCache<RawJson> tagged =
+                write.tags().isEmpty() ? cache : cache.tagged(write.tags().toArray(String[]::new));
+        return write.ttl() == null ? tagged : tagged.withTtl(write.ttl());
+    }
+
+    private Future<Write> write(Call call, CacheEntry policy) {
+        try {
+            List<String> tags = call.target().values("tag");
+            TagNames.checkForValue(tags);
+            if (!tags.isEmpty() && !policy.hasTags()) {
+                throw ApiException.badRequest(
+                        "cache \"" + call.name() + "\" does not enable tags; set tags: {enabled: true} in its policy");
+            }
+            Duration ttl = call.target().duration("ttl", null);
+            if (ttl != null && ttl.isZero()) {
+                throw ApiException.badRequest("the parameter ttl is zero; use 1ms or more");
+            }
+            return bodies.json(
+                            call,
+                            policy.usualMaxValueSize(),
+                            "make the value smaller, or increase storage.maxValueSize")
+                    .map(value -> new Write(value, tags, ttl));
+        } catch (RuntimeException e) {
+            return Future.failedFuture(e);
+        }
+    }
+
+    private static void answer(Call call, boolean stored) {
+        call.json(200, new JsonObject().put("stored", stored));
+    }
+
+    private void release(Call call) {
+        handles.valuesOf(call);
+        CacheLease<RawJson> lease = leases.take(call, call.target().segments().get(6));
+        call.then(Leases.release(call, lease), released -> call.noContent());
+    }
+
+    private void invalidate(Call call) {
+        handles.valuesOf(call);
+        call.then(invalidated(call, handles.cache(call.name())), done -> call.noContent());
+    }
+
+    private void purge(Call call) {
+        call.then(confirmed(call, handles.cache(call.name()).invalidateAll()), done -> call.noContent());
+    }
+
+    private void invalidateTags(Call call) {
+        boolean hasCaches = !handles.document().caches().isEmpty();
+        call.then(bodies.object(call, "tags"), body -> {
+            if (!(body.getValue("tags") instanceof JsonArray tags)
+                    || !tags.stream().allMatch(String.class::isInstance)) {
+                throw ApiException.badRequest("the member tags must be an array of strings");
+            }
+            if (!hasCaches) {
+                throw ApiException.unknownName("the workload's policies have no cache; add one with tags");
+            }
+            List<String> names = tags.stream().map(String.class::cast).toList();
+            call.then(confirmed(call, handles.invalidateTags(names)), done -> call.noContent());
+        });
+    }
+
+    private static Future<Void> invalidated(Call call, AsyncCache<RawJson> cache) {
+        return confirmed(call, cache.invalidate(call.key()));
+    }
+
+    private static Future<Void> confirmed(Call call, CompletionStage<Boolean> change) {
+        return call.async(change)
+                .compose(
+                        done -> done
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(
+                                        ApiException.redisUnavailable(
+                                                "Redis is unavailable, so old values may be served until their TTL expires; try again")));
+    }
+}

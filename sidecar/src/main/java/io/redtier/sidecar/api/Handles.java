@@ -1,0 +1,94 @@
+package io.redtier.sidecar.api;
+
+import io.redtier.runtime.AsyncCache;
+import io.redtier.runtime.AsyncLock;
+import io.redtier.runtime.AsyncRateLimiter;
+import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.Queue;
+import io.redtier.runtime.RawJson;
+import io.redtier.runtime.Redtier;
+import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.redis.KeyLength;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** Gives the library's handles for the names in the workload's policies, and for no others. For one event loop. */
+final class Handles {
+
+    private final Redtier redtier;
+    private final Map<String, AsyncLock> locks = new HashMap<>();
+    private final Map<String, Queue<RawJson>> queues = new HashMap<>();
+    private final Map<String, CacheSteps<RawJson>> steps = new HashMap<>();
+
+    Handles(Redtier redtier) {
+        this.redtier = redtier;
+    }
+
+    /** @throws ApiException if the sidecar has no policies yet */
+    PolicyDocument document() {
+        return redtier.document()
+                .orElseThrow(() -> ApiException.temporary(
+                        "no-policy",
+                        "No policy",
+                        "the sidecar has not received the workload's policies yet; try again, and check that a policy"
+                                + " targets this workload"));
+    }
+
+    AsyncLock lock(String name) {
+        entry("lock", name, document().locks());
+        return locks.computeIfAbsent(name, redtier::asyncLock);
+    }
+
+    Queue<RawJson> queue(String name) {
+        entry("queue", name, document().queues());
+        return queues.computeIfAbsent(name, known -> redtier.queue(known, RawJson.class));
+    }
+
+    AsyncRateLimiter limiter(String name) {
+        entry("limit", name, document().limits());
+        return redtier.asyncLimiter();
+    }
+
+    AsyncCache<RawJson> cache(String name) {
+        entry("cache", name, document().caches());
+        return redtier.asyncCache(name, RawJson.class);
+    }
+
+    CacheSteps<RawJson> steps(String name) {
+        return steps.computeIfAbsent(name, known -> redtier.cacheSteps(known, RawJson.class));
+    }
+
+    /** Returns the policy of the cache whose key a call names, and checks that key. */
+    CacheEntry valuesOf(Call call) {
+        CacheEntry policy = entry("cache", call.name(), document().caches());
+        if (policy.http() != null) {
+            throw ApiException.badRequest("cache \"" + call.name()
+                    + "\" holds HTTP responses, which are not JSON; use a cache without http for values");
+        }
+        if (call.key().length() > KeyLength.MAX) {
+            throw ApiException.badRequest(
+                    "the key has " + call.key().length() + " characters; use 1 to " + KeyLength.MAX);
+        }
+        return policy;
+    }
+
+    boolean isReachable(CacheEntry policy) {
+        return redtier.health().clusters().getOrDefault(policy.cluster(), false);
+    }
+
+    CompletionStage<Boolean> invalidateTags(List<String> tags) {
+        return redtier.invalidateTagsAsync(tags);
+    }
+
+    private static <E> E entry(String kind, String name, Map<String, E> entries) {
+        E entry = entries.get(name);
+        if (entry == null) {
+            throw new UnknownPolicyException(kind, name, entries.keySet());
+        }
+        return entry;
+    }
+}

@@ -1,2 +1,0 @@
-/** Matches requests against the routes of a gateway, to find the policies that apply. */
-package io.redtier.sidecar.routes;
