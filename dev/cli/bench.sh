@@ -10,6 +10,7 @@ bench() {
     reaction) shift && bench_reaction "$@" ;;
     idle) shift && bench_idle "$@" ;;
     sidecar) shift && bench_sidecar "$@" ;;
+    api) shift && bench_api "$@" ;;
     gateway) shift && bench_gateway "$@" ;;
     size) shift && bench_size "$@" ;;
     policies) shift && bench_policies "$@" ;;
@@ -32,21 +33,40 @@ bench_runtime() {
 }
 
 bench_sidecar() {
-  local nginx=()
+  local nginx=() trained=()
   ensure_tools
   (ensure_programs nginx:nginx-light) || say "nginx is not there and could not be installed: the comparison with it is left out"
   ! command -v nginx >/dev/null || nginx=(--nginx "$(command -v nginx)")
   rm -rf "$ROOT/dev/benchmarks/target/lib"
-  progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar -am
+  progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
+  if ensure_image_java; then
+    progress "trained the sidecar's AOT cache" train_sidecar "$STATE/trained-sidecar"
+    trained=(--trained "$STATE/trained-sidecar/sidecar.jar" --trained-java "$IMAGE_JAVA")
+  fi
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
-    io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar/target/sidecar.jar" "${nginx[@]}" "$@"
+    io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar-image/target/sidecar.jar" "${trained[@]}" "${nginx[@]}" "$@"
+}
+
+bench_api() {
+  # shellcheck source=dev/cli/node-packages.sh
+  . "$ROOT/dev/cli/node-packages.sh"
+  ensure_tools
+  ensure_packages bullmq "$ROOT/dev/benchmarks/bullmq/package.json"
+  rm -rf "$ROOT/dev/benchmarks/target/lib"
+  progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
+  BENCH=$(mktemp -d "$STATE/bench.XXXXXX")
+  CLUSTER_PID=
+  trap stop_bench EXIT
+  NODE_PATH=$TOOLS/bullmq/node_modules "$(java_program)" \
+    -cp "$ROOT/dev/benchmarks/target/classes:$ROOT/dev/benchmarks/target/lib/*" io.redtier.benchmarks.sidecar.ApiBenchmark \
+    --sidecar "$ROOT/sidecar-image/target/sidecar.jar" --worker "$ROOT/dev/benchmarks/bullmq/worker.cjs" --directory "$BENCH" "$@"
 }
 
 bench_gateway() {
   local options=() gateway
   while [ $# -gt 0 ]; do
     if [ "$1" != --quick ]; then
-      is_output "bench gateway" "$1" "${2:-}" || usage_error "bench gateway: '$1 ${2:-}'; use --quick, --json FILE or --page FILE"
+      is_output "bench gateway" "$1" "${2:-}" || usage_error "bench gateway: '$1 ${2:-}'; use --quick, --json FILE or --record"
       options+=("$1")
       shift
     fi
@@ -59,12 +79,12 @@ bench_gateway() {
     has_gateway "$gateway" || die "bench gateway needs $gateway; the reason is above."
   done
   rm -rf "$ROOT/dev/benchmarks/target/lib"
-  progress "built the benchmarks and the rate limit service" build_jars -pl :redtier-benchmarks,sidecar -am
+  progress "built the benchmarks and the rate limit service" build_jars -pl :redtier-benchmarks,sidecar-image -am
   BENCH=$(mktemp -d "$STATE/bench.XXXXXX")
   CLUSTER_PID=
   trap stop_bench EXIT
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
-    io.redtier.benchmarks.gateway.GatewayBenchmark --sidecar "$ROOT/sidecar/target/sidecar.jar" --gateways "$GATEWAYS" \
+    io.redtier.benchmarks.gateway.GatewayBenchmark --sidecar "$ROOT/sidecar-image/target/sidecar.jar" --gateways "$GATEWAYS" \
     --directory "$BENCH" "${options[@]}"
 }
 
@@ -74,13 +94,11 @@ bench_size() {
     case "$1 ${2:-}" in
       "--only names" | "--only jobs" | "--only keys" | "--only responses" | "--only policies" | "--only workload" | "--only clusters") ;;
       *) is_output "bench size" "$1" "${2:-}" \
-        || usage_error "bench size: '$1 ${2:-}'; write --only with names, jobs, keys, responses, policies, workload or clusters, --json FILE or --page FILE" ;;
+        || usage_error "bench size: '$1 ${2:-}'; write --only with names, jobs, keys, responses, policies, workload or clusters, --json FILE or --record" ;;
     esac
     options+=("$1" "$2")
     shift 2
   done
-  [[ " ${options[*]} " != *" --only "* || " ${options[*]} " != *" --page "* ]] \
-    || usage_error "bench size: --page would lose the figures of the other parts; leave out --only"
   bench_inside size.SizeBenchmark "${options[@]}"
 }
 
@@ -88,7 +106,6 @@ bench_size() {
 is_output() {
   case "$2 $3" in
     "--json "?*) [ -d "$(dirname "$3")" ] || usage_error "$1: --json '$3': no folder $(dirname "$3")" ;;
-    "--page "?*) [ -f "$3" ] || usage_error "$1: --page '$3': no such file" ;;
     *) return 1 ;;
   esac
 }
@@ -111,7 +128,7 @@ bench_sample_app() {
         shift
         continue
         ;;
-      *) is_output "bench sample-app" "$1" "${2:-}" || usage_error "bench sample-app: '$1 ${2:-}'; write --quick, --json FILE or --page FILE" ;;
+      *) is_output "bench sample-app" "$1" "${2:-}" || usage_error "bench sample-app: '$1 ${2:-}'; write --quick, --json FILE or --record" ;;
     esac
     options+=("$1" "$2")
     shift 2
@@ -178,7 +195,7 @@ bench_migration() {
 bench_reaction() {
   local options=()
   while [ $# -gt 0 ]; do
-    is_output "bench reaction" "$1" "${2:-}" || usage_error "bench reaction: '$1 ${2:-}'; write --json FILE or --page FILE"
+    is_output "bench reaction" "$1" "${2:-}" || usage_error "bench reaction: '$1 ${2:-}'; write --json FILE or --record"
     options+=("$1" "$2")
     shift 2
   done
@@ -209,7 +226,7 @@ bench_policies() {
   while [ $# -gt 0 ]; do
     case "$1 ${2:-}" in
       "--only start" | "--only changes") ;;
-      *) is_output "bench policies" "$1" "${2:-}" || usage_error "bench policies: '$1 ${2:-}'; write --only start, --only changes, --json FILE or --page FILE" ;;
+      *) is_output "bench policies" "$1" "${2:-}" || usage_error "bench policies: '$1 ${2:-}'; write --only start, --only changes, --json FILE or --record" ;;
     esac
     options+=("$1" "$2")
     shift 2

@@ -1,15 +1,12 @@
 package io.redtier.benchmarks;
 
 import io.redtier.benchmarks.Contest.Effort;
-import io.redtier.benchmarks.Report.Result;
 import io.redtier.benchmarks.caches.CacheContests;
 import io.redtier.benchmarks.limits.LimitContests;
 import io.redtier.benchmarks.locks.LockContests;
 import io.redtier.benchmarks.outages.OutageContests;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine;
@@ -27,18 +24,6 @@ public final class Bench implements Callable<Integer> {
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
     private Path json;
-
-    @Option(
-            names = "--page",
-            paramLabel = "FILE",
-            description = "Also update the table of results in this page, such as dev/benchmarks/README.md.")
-    private Path page;
-
-    @Option(
-            names = "--from",
-            paramLabel = "FILE",
-            description = "Measure nothing: take what an earlier run wrote with --json. For --page.")
-    private Path from;
 
     @Option(names = "--only", paramLabel = "PART", description = "One of limits, caches, locks, outages. Default: all.")
     private Part only;
@@ -64,20 +49,9 @@ public final class Bench implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, ExecutionException {
-        if (from != null) {
-            Path raw = Report.rawOf(from);
-            return show(Report.read(from), Files.exists(raw) ? Files.readString(raw) : "");
-        }
         Report report = measure();
         if (json != null) {
             report.write(json);
-        }
-        return show(report.results(), report.raw());
-    }
-
-    private int show(List<Result> results, String raw) throws IOException {
-        if (page != null) {
-            Files.writeString(page, Page.with(Files.readString(page), results, Report.machine(raw)));
         }
         return 0;
     }

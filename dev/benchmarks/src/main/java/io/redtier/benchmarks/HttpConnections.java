@@ -20,6 +20,7 @@ public final class HttpConnections implements Operation, AutoCloseable {
     private final String path;
     private final int paths;
     private final ConcurrentLinkedQueue<Connection> idle = new ConcurrentLinkedQueue<>();
+    private String host = "bench";
 
     /**
      * @param path  start of the paths
@@ -29,6 +30,12 @@ public final class HttpConnections implements Operation, AutoCloseable {
         this.port = port;
         this.path = path;
         this.paths = paths;
+    }
+
+    /** Sets the header {@code Host}, before the first request. */
+    public HttpConnections withHost(String name) {
+        host = name;
+        return this;
     }
 
     private record Connection(Socket socket, InputStream in) {}
@@ -86,7 +93,7 @@ public final class HttpConnections implements Operation, AutoCloseable {
             connection
                     .socket()
                     .getOutputStream()
-                    .write(("GET " + target + " HTTP/1.1\r\nHost: bench\r\n" + headers + "\r\n")
+                    .write(("GET " + target + " HTTP/1.1\r\nHost: " + host + "\r\n" + headers + "\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
             String first = line(connection.in());
             kept = skipRest(connection.in());

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** The programs of a benchmark, each a process of its own that answers on a loopback port. They end with this one. To be closed. */
 public final class Processes implements AutoCloseable {
-    private static final int ATTEMPTS = 3000;
+    private static final int ATTEMPTS = 30_000;
 
     private final Path folder;
     private final Deque<Process> running = new ArrayDeque<>();
@@ -69,7 +69,7 @@ public final class Processes implements AutoCloseable {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), answers)) {
                 return process.pid();
             } catch (IOException e) {
-                Pause.millis(100);
+                Pause.millis(10);
             }
         }
         throw new IOException(name + " does not answer: " + Files.readString(log(name)));

@@ -1,7 +1,6 @@
 package io.redtier.benchmarks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.redtier.benchmarks.Load.Outcome;
@@ -97,21 +96,11 @@ public final class Report {
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /** What {@link #sayMachine} said, as the first line of the raw figures; empty if there are none. */
-    public static String machine(String raw) {
-        return raw.lines().findFirst().orElse("");
-    }
-
     /** Prints a line of text, which belongs to the raw figures. */
     public void say(String format, Object... values) {
         String line = String.format(Locale.ROOT, format + "%n", values);
         out.print(line);
         raw.append(line);
-    }
-
-    /** The raw figures so far. */
-    public String raw() {
-        return raw.toString();
     }
 
     public List<Result> results() {
@@ -124,13 +113,8 @@ public final class Report {
         Files.writeString(rawOf(file), raw);
     }
 
-    /** Reads what {@link #write} wrote. */
-    public static List<Result> read(Path file) throws IOException {
-        return new ObjectMapper().readValue(file.toFile(), new TypeReference<>() {});
-    }
-
     /** Where the raw figures of some results are: the name of their file with {@code .txt} behind it. */
-    public static Path rawOf(Path file) {
+    private static Path rawOf(Path file) {
         return file.resolveSibling(file.getFileName() + ".txt");
     }
 }

@@ -59,6 +59,11 @@ public final class CacheContests {
                 taggedHit(threads);
             }
         }
+        for (int threads : new int[] {1, 64}) {
+            if (("tracing-" + threads).contains(part)) {
+                new TracedHits(redis, effort, report).run(threads);
+            }
+        }
         if ("bulk".contains(part)) {
             bulk();
         }

@@ -35,11 +35,6 @@ public final class Figures {
         System.out.println(figure.text());
     }
 
-    /** All so far as a table in Markdown. */
-    public synchronized String table() {
-        return Figure.table(all);
-    }
-
     /** Writes all of them to the file that was asked for, if one was. */
     public synchronized void write() throws IOException {
         if (json != null) {

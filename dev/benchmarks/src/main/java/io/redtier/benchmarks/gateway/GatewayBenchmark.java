@@ -4,13 +4,11 @@ import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
 import io.redtier.benchmarks.Load;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
 import io.redtier.benchmarks.gateway.GatewayServers.Service;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -52,12 +50,6 @@ public final class GatewayBenchmark implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
     private Path json;
 
-    @Option(
-            names = "--page",
-            paramLabel = "FILE",
-            description = "Also update the table of results in this page, such as dev/benchmarks/README.md.")
-    private Path page;
-
     @Option(names = "--sidecar", required = true, hidden = true)
     private Path jar;
 
@@ -74,8 +66,6 @@ public final class GatewayBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        // Fails before the measurement if the page has no place for the results.
-        String before = page == null ? "" : Page.filled(Files.readString(page), COMMAND, "");
         Report report = new Report(System.out);
         try (RedisProcess redis = new RedisProcess();
                 GatewayServers servers = new GatewayServers(directory, gateways)) {
@@ -92,10 +82,6 @@ public final class GatewayBenchmark implements Callable<Integer> {
         }
         if (json != null) {
             report.write(json);
-        }
-        if (page != null) {
-            Files.writeString(
-                    page, Page.filled(before, COMMAND, Page.table(report.results(), Report.machine(report.raw()))));
         }
         return 0;
     }

@@ -5,15 +5,11 @@ import io.redtier.benchmarks.figures.Figures;
 import io.redtier.benchmarks.operator.ObservedGenerations;
 import io.redtier.benchmarks.operator.OperatorProcess;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +25,12 @@ public final class PoliciesBenchmark implements Callable<Integer> {
     /** In periods: fifty RedisClusters would have machines of their own, and these take more than one processor for probes. */
     private static final int PROBE_PATIENCE = 10;
 
+    /** The parts that can run alone. */
+    private enum Part {
+        start,
+        changes
+    }
+
     @Option(names = "--root", required = true, description = "The checkout, built.")
     private Path root;
 
@@ -37,9 +39,6 @@ public final class PoliciesBenchmark implements Callable<Integer> {
 
     @Mixin
     private Figures figures;
-
-    @Option(names = "--page", description = "Markdown file that takes the figures between the marks of each part.")
-    private Path page;
 
     @Option(names = "--policies", defaultValue = "2000")
     private int policies;
@@ -53,8 +52,6 @@ public final class PoliciesBenchmark implements Callable<Integer> {
     @Option(names = "--only", description = "A part: ${COMPLETION-CANDIDATES}. Default: both, one after the other.")
     private Part only;
 
-    private final Map<Part, List<Figure>> parts = new EnumMap<>(Part.class);
-    private Part measured;
     private OperatorProcess operator;
     private ManyPolicies population;
     private ObservedGenerations statuses;
@@ -65,13 +62,6 @@ public final class PoliciesBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String machine = String.format(
-                Locale.ROOT,
-                "%s processors, load average %.2f at the start.\n\n",
-                Runtime.getRuntime().availableProcessors(),
-                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-        // Fails now if there is no place for the figures, not after ten minutes.
-        String before = page == null ? "" : filled(Files.readString(page), machine);
         try (OperatorProcess process = new OperatorProcess(root, directory, PROBE_PATIENCE);
                 ObservedGenerations seen =
                         new ObservedGenerations(process.kubernetes().client(), ManyPolicies.KINDS)) {
@@ -84,12 +74,10 @@ public final class PoliciesBenchmark implements Callable<Integer> {
                 population.create(0, policies);
                 awaitCurrent("all policies are reconciled");
             } else {
-                begin(Part.start);
                 startUp();
                 idle();
             }
             if (only != Part.start) {
-                begin(Part.changes);
                 singleChanges();
                 try (Instances running = instances()) {
                     operator.await("all instances are connected", running::areConnected);
@@ -99,24 +87,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             }
         }
         figures.write();
-        if (page != null) {
-            Files.writeString(page, filled(before, machine));
-        }
         return 0;
-    }
-
-    /** The page with the figures so far. */
-    private String filled(String text, String machine) {
-        String filled = text;
-        for (Part part : only == null ? Part.values() : new Part[] {only}) {
-            filled = part.in(filled, machine + Figure.table(parts.getOrDefault(part, List.of())));
-        }
-        return filled;
-    }
-
-    private void begin(Part part) {
-        measured = part;
-        parts.put(part, new ArrayList<>());
     }
 
     /** The same start with a quarter, a half and all of the policies, each of which was changed while the operator was down. */
@@ -136,10 +107,10 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             operator.start();
             awaitCurrent(size + " changed policies are reconciled");
             spreads.add(statuses.spreadSeconds());
-            add(new Figure(
+            figures.add(new Figure(
                     "start with %s changed policies".formatted(size), (statuses.lastNanos() - begin) / 1e9, "s", 60));
         }
-        add(new Figure(
+        figures.add(new Figure(
                 "first to last policy, %s / %s".formatted(policies, policies / 2),
                 spreads.get(2) / spreads.get(1),
                 "",
@@ -150,9 +121,10 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         operator.awaitQuiet();
         long before = operator.writes();
         Thread.sleep(TimeUnit.SECONDS.toMillis(IDLE_SECONDS));
-        add(new Figure("API writes in %s s at rest".formatted(IDLE_SECONDS), operator.writes() - before, "", 0));
+        figures.add(
+                new Figure("API writes in %s s at rest".formatted(IDLE_SECONDS), operator.writes() - before, "", 0));
         // The goal is the chart's limit.
-        add(new Figure("resident memory, the most", operator.peakMebibytes(), "MiB", 448));
+        figures.add(new Figure("resident memory, the most", operator.peakMebibytes(), "MiB", 448));
     }
 
     private void singleChanges() throws Exception {
@@ -165,7 +137,7 @@ public final class PoliciesBenchmark implements Callable<Integer> {
             operator.awaitQuiet();
             most = Math.max(most, operator.writes() - before);
         }
-        add(new Figure("API writes for a changed policy, the most of " + SINGLE_CHANGES, most, "", 3));
+        figures.add(new Figure("API writes for a changed policy, the most of " + SINGLE_CHANGES, most, "", 3));
     }
 
     private Instances instances() throws Exception {
@@ -193,8 +165,8 @@ public final class PoliciesBenchmark implements Callable<Integer> {
                     () -> population.change(policy, limit));
         }
         String name = "effect in %s instances, %s changes: ".formatted(instances, changes);
-        add(new Figure(name + "median", percentile(millis, 0.5), "ms", 5000));
-        add(new Figure(name + "p99", percentile(millis, 0.99), "ms", 5000));
+        figures.add(new Figure(name + "median", percentile(millis, 0.5), "ms", 5000));
+        figures.add(new Figure(name + "p99", percentile(millis, 0.99), "ms", 5000));
     }
 
     /** The prefix of another policy of the workload, which only the operator can see. */
@@ -214,8 +186,9 @@ public final class PoliciesBenchmark implements Callable<Integer> {
         }
         operator.awaitQuiet();
         lost += running.generations().equals(before) ? 0 : 1;
-        add(new Figure("invalid change reported, the slowest of " + SINGLE_CHANGES, percentile(millis, 1), "ms", 2000));
-        add(new Figure("invalid changes that an instance saw", lost, "", 0));
+        figures.add(new Figure(
+                "invalid change reported, the slowest of " + SINGLE_CHANGES, percentile(millis, 1), "ms", 2000));
+        figures.add(new Figure("invalid changes that an instance saw", lost, "", 0));
     }
 
     private boolean isInConflict(int policy) {
@@ -228,11 +201,6 @@ public final class PoliciesBenchmark implements Callable<Integer> {
 
     private void awaitCurrent(String what) throws TimeoutException, IOException {
         operator.await(what, () -> statuses.behind() == 0);
-    }
-
-    private void add(Figure figure) {
-        parts.get(measured).add(figure);
-        figures.add(figure);
     }
 
     private static double percentile(double[] values, double part) {

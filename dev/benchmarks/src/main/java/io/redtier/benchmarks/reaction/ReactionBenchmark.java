@@ -3,9 +3,7 @@ package io.redtier.benchmarks.reaction;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.figures.Figures;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,9 +13,6 @@ import picocli.CommandLine.Option;
 /** {@code ./redtier bench reaction}: how soon the operator reacts, and what processor time that takes. */
 @Command(name = "reaction-benchmark")
 public final class ReactionBenchmark implements Callable<Integer> {
-    private static final String BEGIN = "<!-- figures: written by ./redtier bench reaction --page -->\n";
-    private static final String END = "<!-- end of figures -->\n";
-
     @Option(names = "--kubeconfig", required = true)
     private Path kubeconfig;
 
@@ -28,17 +23,12 @@ public final class ReactionBenchmark implements Callable<Integer> {
     @Mixin
     private Figures figures;
 
-    @Option(names = "--page", description = "Markdown file that takes the figures between its marks.")
-    private Path page;
-
     public static void main(String[] arguments) {
         Figures.main(new ReactionBenchmark(), arguments);
     }
 
     @Override
     public Integer call() throws Exception {
-        // Fails now if there is no place for the figures, not after minutes.
-        String before = page == null ? "" : Page.with(Files.readString(page), BEGIN, END, "");
         Reactions reactions = new Reactions(figures, OperatorWork.of(pid));
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
         try (KubernetesClient client =
@@ -48,9 +38,6 @@ public final class ReactionBenchmark implements Callable<Integer> {
             new ChangeReaction(client).measure(reactions);
         }
         figures.write();
-        if (page != null) {
-            Files.writeString(page, Page.with(before, BEGIN, END, figures.table()));
-        }
         return 0;
     }
 }

@@ -1,13 +1,11 @@
 package io.redtier.benchmarks.shop;
 
 import io.redtier.benchmarks.Contest.Effort;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.figures.Figures;
 import io.redtier.benchmarks.shop.Shops.Shop;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,9 +27,6 @@ public final class SampleAppBenchmark implements Callable<Integer> {
 
     @Mixin
     private Figures figures;
-
-    @Option(names = "--page", description = "Markdown file that takes the figures between its marks.")
-    private Path page;
 
     @Option(names = "--shop", required = true, hidden = true, description = "quarkus-run.jar of the sample app.")
     private Path shop;
@@ -55,17 +50,14 @@ public final class SampleAppBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        // Fails now if there is no place for the figures, not after ten minutes.
-        String before = page == null ? "" : filled(Files.readString(page), "");
         int products = quick ? FEW_PRODUCTS : PRODUCTS;
         Effort effort = quick
                 ? new Effort(Duration.ofSeconds(1), 5, Duration.ofSeconds(1))
                 : new Effort(Duration.ofSeconds(3), 11, Duration.ofSeconds(3));
-        String machine;
         try (Processes processes = new Processes(directory);
                 RedisProcess redis = new RedisProcess();
                 Postgres database = new Postgres(postgres, directory, processes)) {
-            machine = String.format(
+            String machine = String.format(
                     Locale.ROOT,
                     "PostgreSQL %s, Redis %s, Java %s, %s processors, load average %.2f at the start; %,d products",
                     database.version(),
@@ -103,18 +95,6 @@ public final class SampleAppBenchmark implements Callable<Integer> {
             }
         }
         figures.write();
-        if (page != null) {
-            Files.writeString(page, filled(before, machine + ".\n\n" + figures.table()));
-        }
         return 0;
-    }
-
-    /** The page with these figures in their place. */
-    static String filled(String text, String figures) {
-        return Page.with(
-                text,
-                "<!-- figures: written by ./redtier bench sample-app --page -->\n",
-                "<!-- end of figures -->\n",
-                figures);
     }
 }

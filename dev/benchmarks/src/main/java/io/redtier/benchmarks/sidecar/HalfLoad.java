@@ -16,6 +16,9 @@ import org.HdrHistogram.Histogram;
  * anew what half is. Requests that the machine itself has held up ({@link MemoryScans}) are told apart from the others.
  */
 final class HalfLoad {
+    /** The goal of {@link #againstNginx}: at most 1.5 times nginx's p99. */
+    static final double OF_NGINX = 0.667;
+
     private final Times direct = new Times();
     private final Times sidecar = new Times();
     private final Times nginx = new Times();
@@ -117,6 +120,11 @@ final class HalfLoad {
                                 nginx.describe(percentile),
                                 nginxAtItsHalf.describe(percentile),
                                 nginxRates / rounds);
+    }
+
+    /** Returns the mean number of requests per second that the sidecar got. */
+    double rate() {
+        return rates / rounds;
     }
 
     /** Which part of all requests was disturbed. */

@@ -13,18 +13,15 @@ import io.redtier.runtime.document.LimitEntry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 
 /** Measures limits with and without {@code reservation}, for one subject and for many subjects of skewed popularity. */
 final class LimitModeContests {
     private static final int THREADS = 32;
     private static final int PATHS = 1000;
-    private static final int SUBJECTS = 10_000;
     private static final double OF_BARE = 0.95;
     private static final double OF_NGINX = 0.9;
     private static final String EXACT = "exact";
@@ -42,15 +39,12 @@ final class LimitModeContests {
     private final Report report;
     private final RedisProcess redis;
     private final Effort effort;
-    /** The sums of the weights 1, 1/2, 1/3 and so on: Zipf's law. */
-    private final double[] popularity = new double[SUBJECTS];
+    private final SkewedSubjects skewed = new SkewedSubjects();
 
     LimitModeContests(Report report, RedisProcess redis, Effort effort) {
         this.report = report;
         this.redis = redis;
         this.effort = effort;
-        Arrays.setAll(popularity, rank -> 1.0 / (rank + 1));
-        Arrays.parallelPrefix(popularity, Double::sum);
     }
 
     /**
@@ -80,7 +74,7 @@ final class LimitModeContests {
                 Proxy reserved = sidecar(servers, app, comparison, RESERVED, reserving)) {
             // Many subjects come first, because their requests take every branch that those of one subject take.
             Map<String, IntSupplier> populations = new LinkedHashMap<>();
-            populations.put("skewed", this::skewed);
+            populations.put("skewed", skewed::next);
             populations.put("one", () -> 0);
             List<Proxy> proxies = List.of(comparison.peer(), exact, reserved);
             List<Operation> all = new ArrayList<>();
@@ -141,7 +135,8 @@ final class LimitModeContests {
         report.say(
                 "  script calls per 1000 requests with reservation: %.1f",
                 1000 * redis.scriptCallsPerOperation(reserved, THREADS, effort.slice()));
-        report.add("sidecar-exact-" + name, contest, EXACT, peer.name, comparison.goal());
+        double exactGoal = name.equals("skewed-bare") ? SkewedSubjects.EXACT_OF_BARE : comparison.goal();
+        report.add("sidecar-exact-" + name, contest, EXACT, peer.name, exactGoal);
         report.add("sidecar-reserved-" + name, contest, RESERVED, peer.name, comparison.goal());
     }
 
@@ -169,11 +164,6 @@ final class LimitModeContests {
         public void close() throws IOException {
             connections.close();
         }
-    }
-
-    private int skewed() {
-        int found = Arrays.binarySearch(popularity, ThreadLocalRandom.current().nextDouble(popularity[SUBJECTS - 1]));
-        return found < 0 ? -found - 1 : found;
     }
 
     /** Rejects requests while Redis is unavailable, which fails the run. */

@@ -6,6 +6,7 @@ import io.redtier.runtime.document.PolicyDocuments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +17,7 @@ final class Servers implements AutoCloseable {
 
     private final Path folder;
     private final Path sidecar;
+    private final Path javaHome;
     private final Processes processes;
 
     /**
@@ -23,6 +25,12 @@ final class Servers implements AutoCloseable {
      * @param sidecar the sidecar's jar
      */
     Servers(Path folder, Path sidecar) {
+        this(folder, sidecar, Path.of(System.getProperty("java.home")));
+    }
+
+    /** Runs the sidecars with the Java in {@code javaHome}. */
+    Servers(Path folder, Path sidecar, Path javaHome) {
+        this.javaHome = javaHome;
         this.folder = folder;
         this.sidecar = sidecar;
         this.processes = new Processes(folder);
@@ -48,36 +56,50 @@ final class Servers implements AutoCloseable {
      * @param document its policies, or null
      */
     Server sidecar(String name, Server app, PolicyDocument document) throws IOException {
+        return sidecar(name, app, document, sidecar, Map.of());
+    }
+
+    Path jar() {
+        return sidecar;
+    }
+
+    /** Starts the sidecar of any jar, with more variables. Another jar than {@link #jar} runs on the benchmark's Java. */
+    Server sidecar(String name, Server app, PolicyDocument document, Path sidecar, Map<String, String> more)
+            throws IOException {
         int port = Processes.freePort();
         int management = Processes.freePort();
         Path policies = Files.createDirectories(folder.resolve(name));
         if (document != null) {
             Files.write(policies.resolve("policies.json"), PolicyDocuments.write(document));
         }
+        Map<String, String> environment = new HashMap<>(more);
+        environment.putAll(Map.of(
+                "MALLOC_ARENA_MAX",
+                "1",
+                "MALLOC_TRIM_THRESHOLD_",
+                "131072",
+                "REDTIER_APP_PORT",
+                "" + app.port(),
+                "REDTIER_LISTEN_HOST",
+                "127.0.0.1",
+                "REDTIER_LISTEN_PORT",
+                "" + port,
+                "REDTIER_MANAGEMENT_PORT",
+                "" + management,
+                "REDTIER_DRAIN",
+                "1s",
+                "REDTIER_POLICY_DIR",
+                policies.toString(),
+                "REDTIER_BINDING_DIR",
+                policies.toString()));
+        Path home = sidecar.equals(this.sidecar) ? javaHome : Path.of(System.getProperty("java.home"));
         return start(
                 name,
                 port,
                 management,
-                Map.of(
-                        "MALLOC_ARENA_MAX",
-                        "1",
-                        "MALLOC_TRIM_THRESHOLD_",
-                        "131072",
-                        "REDTIER_APP_PORT",
-                        "" + app.port(),
-                        "REDTIER_LISTEN_HOST",
-                        "127.0.0.1",
-                        "REDTIER_LISTEN_PORT",
-                        "" + port,
-                        "REDTIER_MANAGEMENT_PORT",
-                        "" + management,
-                        "REDTIER_DRAIN",
-                        "1s",
-                        "REDTIER_POLICY_DIR",
-                        policies.toString(),
-                        "REDTIER_BINDING_DIR",
-                        policies.toString()),
-                Processes.java(
+                environment,
+                List.of(
+                        home.resolve("bin/java").toString(),
                         "@" + sidecar.resolveSibling("jvm.options"),
                         "-Djava.library.path=" + sidecar.resolveSibling("native"),
                         "-jar",

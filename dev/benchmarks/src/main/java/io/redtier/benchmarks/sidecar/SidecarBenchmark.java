@@ -4,7 +4,6 @@ import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
 import io.redtier.benchmarks.Load;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
@@ -35,6 +34,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     private static final int PATHS = 1000;
     private static final double OF_NGINX = 0.6;
+    private static final double OF_BASELINE = 0.97;
     private static final double OF_BARE = 0.9;
     private static final double MEDIAN_MILLIS = 1;
     private static final double P99_MILLIS = 5;
@@ -43,6 +43,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
     private static final String DIRECT = "the app itself";
     private static final String BARE = "sidecar without policies";
     private static final String SIDECAR = "sidecar";
+    private static final String BASELINE = "baseline sidecar";
     private static final String NGINX = "nginx";
 
     @Option(names = "--quick", description = "Short rounds: about ten minutes in all.")
@@ -50,16 +51,28 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     /** The parts that can run alone. */
     private enum Part {
+        START,
         LIMITS,
-        TOKENS
+        TOKENS,
+        TRACING,
+        REQUESTS,
+        OVERVIEW
     }
 
     @Option(
             names = "--only",
-            paramLabel = "limits|tokens",
+            paramLabel = "start|requests|limits|tokens|tracing|overview",
             description =
-                    "limits: only limits with and without reservation. tokens: only the limit by claim, and memory with tokens.")
+                    "start: only the start of a sidecar. requests: only throughput, latency and memory of limited and cached requests. limits: only limits with and without reservation. tokens: only the limit by claim, and memory with tokens."
+                            + " tracing: only throughput and memory with tracing."
+                            + " overview: the main rows of start, latency, exact limits and tracing.")
     private Part only;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "JAR",
+            description = "The sidecar.jar of another version, to compare throughput and memory with.")
+    private Path baseline;
 
     @Option(
             names = "--tokens",
@@ -67,17 +80,20 @@ public final class SidecarBenchmark implements Callable<Integer> {
             description = "Number of distinct tokens. Default: 1000000, or 100000 with --quick.")
     private Long distinctTokens;
 
+    @Option(names = "--nginx-only", description = "Compares requests only with nginx, in half of the time.")
+    private boolean nginxOnly;
+
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
     private Path json;
 
-    @Option(
-            names = "--page",
-            paramLabel = "FILE",
-            description = "Also update the table of results in this page, such as dev/benchmarks/README.md.")
-    private Path page;
-
     @Option(names = "--sidecar", required = true, hidden = true)
     private Path jar;
+
+    @Option(names = "--trained", hidden = true, description = "The sidecar's jar, alongside its AOT cache.")
+    private Path trained;
+
+    @Option(names = "--trained-java", hidden = true, description = "The home directory of the Java of that cache.")
+    private Path trainedJava;
 
     @Option(names = "--nginx", hidden = true, description = "nginx; without it the comparison with it is skipped.")
     private String nginx;
@@ -91,37 +107,48 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (only != null && page != null) {
-            System.err.println("--page replaces the whole table of results; remove --only or --page");
-            return CommandLine.ExitCode.USAGE;
-        }
-        // Fails now if there is no place for the results, not after many minutes.
-        String before = page == null ? "" : Page.filled(Files.readString(page), COMMAND, "");
         Effort effort = quick
                 ? new Effort(Duration.ofSeconds(10), 5, Duration.ofSeconds(1))
                 : new Effort(Duration.ofSeconds(10), 11, Duration.ofSeconds(2));
         Report report = new Report(System.out);
         Path folder = Files.createTempDirectory("redtier-bench");
         try (RedisProcess redis = new RedisProcess();
-                Servers servers = new Servers(folder, jar)) {
+                Servers plain = new Servers(folder, jar);
+                Servers servers = trained == null ? plain : new Servers(folder, trained, trainedJava)) {
             Server app = servers.origin();
             report.sayMachine(redis);
-            Server other = nginx == null || only == Part.TOKENS ? null : servers.nginx(nginx, app);
+            Server other = nginx == null ? null : servers.nginx(nginx, app);
             if (nginx == null) {
                 report.say("no nginx: it is left out");
             }
-            if (only == null) {
-                compare(report, effort, servers, app, redis, other);
+            Path reference = baseline == null ? jar : baseline;
+            if (only == Part.OVERVIEW) {
+                try (Overview overview = new Overview(report, servers, app, redis)) {
+                    overview.run(reference, baseline, other);
+                }
             }
-            if (only != Part.TOKENS) {
+            if (runs(Part.START)) {
+                new StartContest(report, servers, reference, app, redis)
+                        .run(quick ? 3 : 7, Duration.ofSeconds(quick ? 40 : 90));
+            }
+            if (runs(Part.REQUESTS)) {
+                Server former = baseline == null
+                        ? null
+                        : plain.sidecar("former", app, SidecarPolicies.document(redis), baseline, Map.of());
+                compare(report, effort, servers, app, redis, other, former);
+            }
+            if (runs(Part.LIMITS)) {
                 new LimitModeContests(
                                 report, redis, new Effort(Duration.ofMillis(500), effort.rounds(), effort.slice()))
                         .run(servers, app, other, Duration.ofSeconds(quick ? 60 : 180));
             }
-            if (only != Part.LIMITS) {
+            if (runs(Part.TOKENS)) {
                 TokenContests tokens = new TokenContests(report, servers, app, redis);
                 tokens.throughput(quick);
                 tokens.memory(distinctTokens != null ? distinctTokens : quick ? 100_000 : 1_000_000);
+            }
+            if (runs(Part.TRACING)) {
+                new TracingContests(report, servers, app, redis).run(effort, baseline);
             }
         } finally {
             delete(folder);
@@ -129,33 +156,46 @@ public final class SidecarBenchmark implements Callable<Integer> {
         if (json != null) {
             report.write(json);
         }
-        if (page != null) {
-            Files.writeString(
-                    page, Page.filled(before, COMMAND, Page.table(report.results(), Report.machine(report.raw()))));
-        }
         return 0;
     }
 
-    private void compare(Report report, Effort effort, Servers servers, Server app, RedisProcess redis, Server other)
+    private boolean runs(Part part) {
+        return only == null || only == part;
+    }
+
+    private void compare(
+            Report report, Effort effort, Servers servers, Server app, RedisProcess redis, Server other, Server former)
             throws Exception {
-        Server bare = servers.sidecar("bare", app, null);
+        Server bare = nginxOnly ? null : servers.sidecar("bare", app, null);
         Server sidecar = servers.sidecar("sidecar", app, SidecarPolicies.document(redis));
         Server unlimited = servers.sidecar("unlimited", app, SidecarPolicies.document(redis, Map.of()));
         // Programs on a JVM are compiled while they run; a contest warms up until that is done in this process
         // alone.
-        warmUp(bare, "/limited/", effort);
+        if (bare != null) {
+            warmUp(bare, "/limited/", effort);
+        }
         for (String path : List.of("/limited/", "/cached/", "/near/")) {
             warmUp(sidecar, path, effort);
+            if (former != null) {
+                warmUp(former, path, effort);
+            }
         }
         warmUp(unlimited, Servers.UNLIMITED, effort);
-        Contest limited = contest("limited", "/limited/", effort, app, bare, sidecar, other);
+        Contest limited = contest("limited", "/limited/", effort, app, bare, sidecar, other, former);
         throughput(report, "sidecar-limited", limited, other != null, OF_NGINX);
-        Contest cached = contest("limited and cached", "/cached/", effort, app, bare, sidecar, other);
+        Contest cached = contest("limited and cached", "/cached/", effort, app, bare, sidecar, other, former);
         throughput(report, "sidecar-cached", cached, other != null, OF_NGINX);
-        Contest near = contest("limited and cached in each process", "/near/", effort, app, bare, sidecar, other);
+        Contest near =
+                contest("limited and cached in each process", "/near/", effort, app, bare, sidecar, other, former);
         throughput(report, "sidecar-near-cached", near, other != null, OF_NGINX);
-        Contest memory = contest("cached in each process", Servers.UNLIMITED, effort, app, bare, unlimited, other);
+        Contest memory =
+                contest("cached in each process", Servers.UNLIMITED, effort, app, bare, unlimited, other, null);
         throughput(report, "sidecar-near-cached-unlimited", memory, other != null, 1.0);
+        if (former != null) {
+            report.add("sidecar-limited-baseline", limited, SIDECAR, BASELINE, OF_BASELINE);
+            report.add("sidecar-cached-baseline", cached, SIDECAR, BASELINE, OF_BASELINE);
+            report.add("sidecar-near-cached-baseline", near, SIDECAR, BASELINE, OF_BASELINE);
+        }
         latency(report, "sidecar-cached", cached, "/cached/", effort, app, sidecar, other);
         latency(report, "sidecar-limited", limited, "/limited/", effort, app, sidecar, other);
         memory(report, "sidecar-memory", cached, sidecar);
@@ -171,17 +211,29 @@ public final class SidecarBenchmark implements Callable<Integer> {
     }
 
     private static Contest contest(
-            String name, String path, Effort effort, Server app, Server bare, Server sidecar, Server other)
+            String name,
+            String path,
+            Effort effort,
+            Server app,
+            Server bare,
+            Server sidecar,
+            Server other,
+            Server former)
             throws IOException {
         List<HttpConnections> opened = new ArrayList<>();
-        Contest contest = new Contest(name, THREADS)
-                .with(DIRECT, open(opened, app, path))
-                .with(BARE, open(opened, bare, path))
-                .with(SIDECAR, open(opened, sidecar, path));
+        Contest contest = new Contest(name, THREADS);
+        if (bare != null) {
+            contest.with(DIRECT, open(opened, app, path)).with(BARE, open(opened, bare, path));
+        }
+        contest.with(SIDECAR, open(opened, sidecar, path));
+        if (former != null) {
+            contest.with(BASELINE, open(opened, former, path));
+        }
         if (other != null) {
             contest.with(NGINX, open(opened, other, path));
         }
-        contest.run(effort);
+        // The sidecar has been warmed up, and nginx needs only to fill its cache.
+        contest.run(bare != null ? effort : new Effort(Duration.ofSeconds(2), effort.rounds(), effort.slice()));
         for (HttpConnections connections : opened) {
             connections.close();
         }
@@ -213,9 +265,11 @@ public final class SidecarBenchmark implements Callable<Integer> {
         return connections;
     }
 
-    private static void throughput(Report report, String name, Contest contest, boolean withNginx, double ofNginx) {
+    private void throughput(Report report, String name, Contest contest, boolean withNginx, double ofNginx) {
         report.raw(contest);
-        report.add(name + "-bare", contest, SIDECAR, BARE, OF_BARE);
+        if (!nginxOnly) {
+            report.add(name + "-bare", contest, SIDECAR, BARE, OF_BARE);
+        }
         if (withNginx) {
             report.add(name + "-nginx", contest, SIDECAR, NGINX, ofNginx);
         }
@@ -250,7 +304,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
                     SIDECAR);
         }
         if (other != null) {
-            report.add(name + "-p99-nginx", half.againstNginx(99), 1.0, NGINX, contest, SIDECAR);
+            report.add(name + "-p99-nginx", half.againstNginx(99), HalfLoad.OF_NGINX, NGINX, contest, SIDECAR);
         }
     }
 

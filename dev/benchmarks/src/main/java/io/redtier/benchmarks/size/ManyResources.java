@@ -2,10 +2,12 @@ package io.redtier.benchmarks.size;
 
 import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Pause;
+import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Growth;
 import io.redtier.benchmarks.operator.ObservedGenerations;
 import io.redtier.benchmarks.operator.OperatorProcess;
 import io.redtier.benchmarks.operator.Population;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
@@ -41,11 +43,18 @@ final class ManyResources {
      * @param restMillis   processor time for a minute in which nothing happens
      * @param heapKib      after a garbage collection
      * @param changeMillis from a change of one to its status
+     * @param startSeconds from the start until all are reconciled
      */
-    private record Costs(double startMillis, double restMillis, double heapKib, double changeMillis) {}
+    private record Costs(
+            double startMillis, double restMillis, double heapKib, double changeMillis, double startSeconds) {}
 
-    /** @param what the name of many of them */
-    static void measure(OperatorProcess operator, Population population, int full, String what, Consumer<Growth> found)
+    /**
+     * Reports the growth of each cost, and returns the totals at full size.
+     *
+     * @param what the name of many of them
+     */
+    static List<Figure> measure(
+            OperatorProcess operator, Population population, int full, String what, Consumer<Growth> found)
             throws Exception {
         try (ObservedGenerations observed =
                 new ObservedGenerations(operator.kubernetes().client(), population.kinds())) {
@@ -67,6 +76,11 @@ final class ManyResources {
                                     few.changeMillis(),
                                     all.changeMillis(),
                                     "ms"));
+            return List.of(
+                    Figure.reported(curve.size() + ": start", all.startSeconds(), "s"),
+                    Figure.reported(curve.size() + ": CPU while idle", all.restMillis() / MILLIS / 60, "core"),
+                    Figure.reported(curve.size() + ": heap in use", all.heapKib() / KIB, "MiB"),
+                    Figure.reported(curve.size() + ": peak resident memory", operator.peakMebibytes(), "MiB"));
         }
     }
 
@@ -103,8 +117,8 @@ final class ManyResources {
         double start = operator.cpuSeconds();
         Pause.millis(population.settlingSeconds() * 1000L);
         double rest = rest();
-        Costs costs =
-                new Costs(start * MILLIS, rest * MILLIS, operator.liveHeapBytes() / KIB, size == 0 ? 0 : change(size));
+        Costs costs = new Costs(
+                start * MILLIS, rest * MILLIS, operator.liveHeapBytes() / KIB, size == 0 ? 0 : change(size), seconds);
         System.out.printf(
                 "  %s %s: start in %.0f s, %.1f %% of a processor at rest, %.0f MiB of heap in use, at most %.0f MiB resident%n",
                 size, what, seconds, rest / 60 * 100, costs.heapKib() / KIB, operator.peakMebibytes());

@@ -3,9 +3,9 @@ package io.redtier.benchmarks.size;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.redtier.benchmarks.Contest.Effort;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
+import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Figures;
 import io.redtier.benchmarks.figures.Growth;
 import io.redtier.benchmarks.operator.OperatorProcess;
@@ -30,8 +30,6 @@ import picocli.CommandLine.Option;
         description = "Compares what each of many costs with what it costs at a tenth of their number.")
 public final class SizeBenchmark implements Callable<Integer> {
     private static final Effort EFFORT = new Effort(Duration.ofSeconds(2), 7, Duration.ofSeconds(1));
-    private static final String BEGIN = "<!-- figures: written by ./redtier bench size --page -->\n";
-    private static final String END = "<!-- end of figures -->\n";
 
     private static final int POLICIES = 5000;
     /** As docs/install.md recommends for so many. */
@@ -58,16 +56,14 @@ public final class SizeBenchmark implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures as JSON.")
     private Path json;
 
-    @Option(names = "--page", paramLabel = "FILE", description = "Also write them into dev/benchmarks/README.md.")
-    private Path page;
-
     @Option(names = "--root", required = true, hidden = true, description = "The checkout, built.")
     private Path root;
 
     @Option(names = "--directory", required = true, hidden = true, description = "An empty folder.")
     private Path directory;
 
-    private final List<Growth> all = new ArrayList<>();
+    /** Each is a {@link Growth} or a {@link Figure}. */
+    private final List<Object> all = new ArrayList<>();
 
     public static void main(String[] arguments) {
         // Workers that are stopped while jobs are left say so.
@@ -77,8 +73,6 @@ public final class SizeBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        // Fails now if there is no place for the figures, not after minutes.
-        String before = page == null ? "" : Page.with(Files.readString(page), BEGIN, END, "");
         Report report = new Report(System.out);
         try (RedisProcess redis = new RedisProcess()) {
             report.sayMachine(redis);
@@ -93,7 +87,8 @@ public final class SizeBenchmark implements Callable<Integer> {
                 LimitKeys.measure(EFFORT, this::add);
             }
             if (isWanted(Part.responses)) {
-                LargeResponses.measure(redis, directory, root.resolve("sidecar/target/sidecar.jar"), EFFORT, this::add);
+                LargeResponses.measure(
+                        redis, directory, root.resolve("sidecar-image/target/sidecar.jar"), EFFORT, this::add);
             }
         }
         if (isWanted(Part.policies)) {
@@ -114,17 +109,14 @@ public final class SizeBenchmark implements Callable<Integer> {
         if (json != null) {
             new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(json.toFile(), all);
         }
-        if (page != null) {
-            Files.writeString(
-                    page, Page.with(before, BEGIN, END, Report.machine(report.raw()) + ".\n\n" + Growth.table(all)));
-        }
         return 0;
     }
 
     private void measure(int size, String what, Function<OperatorProcess, Population> population) throws Exception {
         Path folder = Files.createTempDirectory(directory, "operator");
         try (OperatorProcess operator = new OperatorProcess(root, folder, PROBE_PATIENCE)) {
-            ManyResources.measure(operator, population.apply(operator), size, what, this::add);
+            ManyResources.measure(operator, population.apply(operator), size, what, this::add)
+                    .forEach(all::add);
         }
     }
 

@@ -2,7 +2,6 @@ package io.redtier.benchmarks.tls;
 
 import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.Peers;
 import io.redtier.benchmarks.Policies;
 import io.redtier.benchmarks.Report;
@@ -12,7 +11,6 @@ import io.redtier.benchmarks.limits.Decisions;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -35,12 +33,6 @@ public final class TlsBenchmark implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results as JSON.")
     private Path json;
 
-    @Option(
-            names = "--page",
-            paramLabel = "FILE",
-            description = "Also update the table of results in this page, such as dev/benchmarks/README.md.")
-    private Path page;
-
     public static void main(String[] arguments) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
         Figures.main(new TlsBenchmark(), arguments);
@@ -48,8 +40,6 @@ public final class TlsBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        // Fails now if there is no place for the results, not after ten minutes.
-        String before = page == null ? "" : Page.filled(Files.readString(page), COMMAND, "");
         Effort effort = quick ? Effort.QUICK : Effort.FULL;
         Report report = new Report(System.out);
         try (TlsRedis redis = new TlsRedis()) {
@@ -63,10 +53,6 @@ public final class TlsBenchmark implements Callable<Integer> {
         }
         if (json != null) {
             report.write(json);
-        }
-        if (page != null) {
-            Files.writeString(
-                    page, Page.filled(before, COMMAND, Page.table(report.results(), Report.machine(report.raw()))));
         }
         return 0;
     }

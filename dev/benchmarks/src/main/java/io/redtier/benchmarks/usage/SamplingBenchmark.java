@@ -2,13 +2,10 @@ package io.redtier.benchmarks.usage;
 
 import io.redtier.benchmarks.MemoryScans;
 import io.redtier.benchmarks.Pace;
-import io.redtier.benchmarks.Page;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Figures;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -45,9 +42,6 @@ public final class SamplingBenchmark implements Callable<Integer> {
             description = "Numbers of keys; each million takes about 130 MB. Default: ${DEFAULT-VALUE}.")
     private List<Integer> sizes;
 
-    @Option(names = "--page", paramLabel = "FILE", description = "Also update the table of results in this page.")
-    private Path page;
-
     @Mixin
     private Figures figures;
 
@@ -58,7 +52,6 @@ public final class SamplingBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String before = page == null ? "" : Page.filled(Files.readString(page), COMMAND, "");
         for (int keys : sizes) {
             try (RedisProcess server = new RedisProcess(List.of("--enable-debug-command", "yes"));
                     Jedis admin = new Jedis(server.host(), server.port(), 300_000)) {
@@ -76,9 +69,6 @@ public final class SamplingBenchmark implements Callable<Integer> {
             }
         }
         figures.write();
-        if (page != null) {
-            Files.writeString(page, Page.filled(before, COMMAND, figures.table()));
-        }
         return 0;
     }
 

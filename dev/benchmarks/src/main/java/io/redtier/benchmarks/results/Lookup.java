@@ -1,0 +1,37 @@
+package io.redtier.benchmarks.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** Finds stored results for one table, and remembers when they were measured. */
+final class Lookup {
+    private final Map<String, List<Run>> runs;
+    private final Collection<String> dates = new TreeSet<>();
+
+    Lookup(Map<String, List<Run>> runs) {
+        this.runs = runs;
+    }
+
+    /** Returns a field of the result with this {@linkplain Run#key key}. */
+    double number(String benchmark, String key, String field) {
+        for (Run run : runs.getOrDefault(benchmark, List.of())) {
+            for (JsonNode result : run.results()) {
+                if (Run.key(result).equals(key) && result.path(field).isNumber()) {
+                    dates.add(run.date() + (run.machine().contains("busy host") ? " on a busy host" : ""));
+                    return result.get(field).asDouble();
+                }
+            }
+        }
+        throw new IllegalArgumentException(
+                "dev/benchmarks/results/%s.json has no %s of '%s'; record that benchmark, or update Summaries"
+                        .formatted(benchmark, field, key));
+    }
+
+    /** Returns the dates of the results that were read. */
+    String dates() {
+        return String.join(", ", dates);
+    }
+}

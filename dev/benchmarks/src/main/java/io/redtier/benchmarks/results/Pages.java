@@ -1,0 +1,41 @@
+package io.redtier.benchmarks.results;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Fills the places between the markers of a Markdown page. */
+final class Pages {
+    /** The pages with generated figures, relative to the repository. */
+    static final List<String> ALL = List.of("README.md", "docs/performance.md", "dev/benchmarks/README.md");
+
+    private static final String FULL = "results/";
+    private static final Pattern PLACE =
+            Pattern.compile("(?ms)^<!-- figures:(\\S+) -->\n(.*?)(^<!-- /figures -->$|\\z)");
+
+    private Pages() {}
+
+    /** Returns the page with current tables. A marker names a summary, or {@code results/BENCHMARK} for all results. */
+    static String filled(String page, Map<String, List<Run>> runs) {
+        return PLACE.matcher(page).replaceAll(place -> {
+            String name = place.group(1);
+            if (place.group(3).isEmpty() || place.group(2).contains("<!-- figures:")) {
+                throw new IllegalArgumentException("the table '" + name + "' has no end; add <!-- /figures -->");
+            }
+            return Matcher.quoteReplacement(
+                    "<!-- figures:" + name + " -->\n" + table(name, runs) + "\n<!-- /figures -->");
+        });
+    }
+
+    private static String table(String name, Map<String, List<Run>> runs) {
+        if (!name.startsWith(FULL)) {
+            return new Summaries(new Lookup(runs)).named(name);
+        }
+        List<Run> ofBenchmark = runs.get(name.substring(FULL.length()));
+        if (ofBenchmark == null) {
+            throw new IllegalArgumentException("dev/benchmarks/" + name + ".json is missing; record that benchmark");
+        }
+        return FullTables.of(ofBenchmark);
+    }
+}

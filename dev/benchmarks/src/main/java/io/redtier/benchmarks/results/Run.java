@@ -1,0 +1,70 @@
+package io.redtier.benchmarks.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One measurement, as a file in dev/benchmarks/results stores it.
+ *
+ * @param command the command that repeats the measurement
+ * @param commit the measured commit
+ * @param machine the hardware, the software and the load
+ * @param method how the results were derived from the command's output
+ * @param results as {@code --json} writes them: comparisons, figures or growth factors
+ */
+record Run(String command, String commit, String date, String machine, String method, List<JsonNode> results) {
+
+    Run {
+        if (Stream.of(command, commit, date, machine, method).anyMatch(text -> text == null || text.isBlank())) {
+            throw new IllegalArgumentException("a run needs a command, a commit, a date, a machine and a method");
+        }
+        results = List.copyOf(results);
+    }
+
+    /** Returns what identifies a result, such as {@code cache-hit / Lettuce / 64}. */
+    static String key(JsonNode result) {
+        return Stream.of("name", "peer", "threads", "size", "cost")
+                .map(result::get)
+                .filter(Objects::nonNull)
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(" / "));
+    }
+
+    /** Returns each result from the repetition in which its value was the median. */
+    static List<JsonNode> medians(List<List<JsonNode>> repetitions) {
+        return repetitions.get(0).stream()
+                .map(result -> repetitions.stream()
+                        .flatMap(List::stream)
+                        .filter(other -> key(other).equals(key(result)))
+                        .sorted(Comparator.comparingDouble(Run::value))
+                        .toList())
+                .map(sorted -> sorted.get(sorted.size() / 2))
+                .toList();
+    }
+
+    private static double value(JsonNode result) {
+        return result.path(result.has("ratio") ? "ratio" : result.has("factor") ? "factor" : "value")
+                .asDouble();
+    }
+
+    /** Returns this run, followed by the results of the earlier runs that this run did not measure. */
+    List<Run> replacing(List<Run> earlier) {
+        Set<String> measured = results.stream().map(Run::key).collect(Collectors.toSet());
+        List<Run> runs = new ArrayList<>(List.of(this));
+        for (Run run : earlier) {
+            List<JsonNode> kept = run.results.stream()
+                    .filter(result -> !measured.contains(key(result)))
+                    .toList();
+            if (!kept.isEmpty()) {
+                runs.add(new Run(run.command, run.commit, run.date, run.machine, run.method, kept));
+            }
+        }
+        return runs;
+    }
+}

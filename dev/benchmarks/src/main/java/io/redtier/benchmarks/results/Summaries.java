@@ -1,0 +1,212 @@
+package io.redtier.benchmarks.results;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
+import java.util.Locale;
+
+/** The selected results that README.md and docs/performance.md show. */
+final class Summaries {
+    /** The memory ratios are this goal divided by the measured value. */
+    private static final double MEMORY_GOAL_MIB = 160;
+
+    private static final String KILL = ": kill -9 of a primary, write pause (median of 10)";
+
+    private final Lookup results;
+
+    Summaries(Lookup results) {
+        this.results = results;
+    }
+
+    String named(String name) {
+        String text =
+                switch (name) {
+                    case "headline" -> headline();
+                    case "operator" -> operator();
+                    case "sidecar" -> sidecar();
+                    case "rate-limit-service" -> rateLimitService();
+                    case "redis" -> redis();
+                    case "failover" -> failover();
+                    default ->
+                        throw new IllegalArgumentException("no table is named '" + name + "'; add it to Summaries");
+                };
+        return text + "\nMeasured: " + results.dates() + ".\n";
+    }
+
+    private String headline() {
+        String decisions = "limiter-peers / Bucket4j / 64";
+        String hits = "cache-hit / the same through Lettuce / 64";
+        String limited = "sidecar-limited-nginx / nginx / 32";
+        String cached = "sidecar-near-cached-unlimited-nginx / nginx / 32";
+        return header("Measurement", "Redtier", "Comparison")
+                + row(
+                        "Rate-limit decisions, 64 threads",
+                        rate("library", decisions) + "/s",
+                        times("library", decisions) + " Bucket4j, "
+                                + times("library", "limiter-peers / Redisson RRateLimiter / 64") + " Redisson")
+                + row(
+                        "Cache hits, 64 threads",
+                        rate("library", hits) + "/s",
+                        times("library", hits) + " Lettuce, "
+                                + times("library", "cache-hit / the same through Valkey GLIDE / 64") + " Valkey GLIDE")
+                + row(
+                        "Requests through the sidecar, with a rate limit",
+                        rate("sidecar", limited) + "/s",
+                        times("sidecar", limited) + " nginx")
+                + row(
+                        "Responses from the sidecar's memory, without a rate limit",
+                        rate("sidecar", cached) + "/s",
+                        times("sidecar", cached) + " nginx")
+                + row(
+                        "Pause in writes after a primary is killed",
+                        pause("Sentinel" + KILL) + " in Sentinel mode, " + pause("Cluster" + KILL) + " in Cluster mode",
+                        "");
+    }
+
+    private String operator() {
+        String workload = "1000 policies of one workload";
+        return header("Resources", "Peak resident memory", "Heap in use", "CPU while nothing changes")
+                + operatorRow(workload, workload, value("size", workload + ": CPU while idle"))
+                + operatorRow(
+                        "200 RedisClusters with 280 pods",
+                        "200 RedisClusters",
+                        value("idle", "200 idle RedisClusters: CPU of the operator"))
+                + operatorRow(
+                        "5000 policies of 500 workloads on 125 RedisClusters, with `-Xmx320m`",
+                        "5000 policies",
+                        value("size", "5000 policies: CPU while idle"))
+                + "\nWith 2000 policies of 200 workloads on 50 RedisClusters, the resident memory peaks at "
+                + mebibytes(value("policies", "resident memory, the most")) + ".\n";
+    }
+
+    private String operatorRow(String label, String size, double cores) {
+        return row(
+                label,
+                mebibytes(value("size", size + ": peak resident memory")),
+                mebibytes(value("size", size + ": heap in use")),
+                millicores(cores));
+    }
+
+    private String sidecar() {
+        return header("What the sidecar does", "Requests per second", "Compared with nginx")
+                + sidecarRow("Applies a rate limit, and forwards the request to the app", "limited")
+                + sidecarRow("Applies a rate limit, and serves a cached response from Redis", "cached")
+                + sidecarRow("Applies a rate limit, and serves a response from its `nearCache`", "near-cached")
+                + sidecarRow("Serves a response from its `nearCache`, without a rate limit", "near-cached-unlimited")
+                + "\n"
+                + header("At half of that throughput", "Added latency, median", "Added latency, p99")
+                + latencyRow("Rate limit, and forwarding", "limited")
+                + latencyRow("Rate limit, and a cached response from Redis", "cached")
+                + "\nUnder full load, the sidecar's resident memory peaks at "
+                + mebibytes(MEMORY_GOAL_MIB / ratio("sidecar", "sidecar-memory / 160 MiB / 32")) + ".\n";
+    }
+
+    private String sidecarRow(String label, String name) {
+        String key = "sidecar-" + name + "-nginx / nginx / 32";
+        return row(label, rate("sidecar", key), times("sidecar", key));
+    }
+
+    private String latencyRow(String label, String name) {
+        return row(
+                label,
+                rounded(1 / ratio("sidecar", "sidecar-" + name + "-added-p50 / 1 ms / 32"), 2) + " ms",
+                rounded(5 / ratio("sidecar", "sidecar-" + name + "-added-p99 / 5 ms / 32"), 2) + " ms");
+    }
+
+    private String rateLimitService() {
+        return header("Measurement", "Result")
+                + row(
+                        "Decisions per second, with the HTTP check",
+                        rate("gateway", "gateway-decisions-http / check that allows everything / 32"))
+                + row(
+                        "Decisions per second, with Envoy's gRPC protocol",
+                        rate("gateway", "gateway-decisions-grpc / HTTP check / 32"))
+                + row("Peak memory", mebibytes(MEMORY_GOAL_MIB / ratio("gateway", "gateway-memory / 160 MiB / 32")))
+                + row(
+                        "Traefik's throughput, compared with a check that allows everything",
+                        times("gateway", "gateway-traefik / check that allows everything / 32"))
+                + row(
+                        "Traefik's throughput, compared with its own Redis rate limit",
+                        times("gateway", "gateway-traefik / Traefik's Redis rate limit / 32"));
+    }
+
+    private String redis() {
+        return header("Item", "Cost")
+                + row(
+                        "One rate limit counter (token bucket), among 10 million",
+                        bytes("10 000 000 keys of limits / Redis memory, per key"))
+                + row(
+                        "One waiting job with a payload of a few bytes, among 1 million",
+                        bytes("1 000 000 waiting jobs / Redis memory, per job"))
+                + row(
+                        "The [sampling of keys](memory-usage.md#how-sampling-works), during a pass over 1 million keys",
+                        millicores(value("usage", "1,000,000 keys: CPU of Redis for sampling") / 100)
+                                + " CPU per primary, and "
+                                + rounded(value("usage", "1,000,000 keys: p99 with sampling, as a ratio"), 2)
+                                + " times the p99 latency")
+                + row(
+                        "One idle Redis node, for probes, the exporter and the operator's checks",
+                        millicores(value("idle", "share of a core per node: these three in total") / 100) + " CPU");
+    }
+
+    private String failover() {
+        String roll = ": all pods replaced, longest write pause (median of 3)";
+        String lost = ": all pods replaced, lost writes";
+        return header("Event", "Sentinel mode, two replicas", "Cluster mode, three shards with one replica each")
+                + row("A primary's process is killed; median pause", pause("Sentinel" + KILL), pause("Cluster" + KILL))
+                + row(
+                        "A rolling update replaces all pods; longest pause",
+                        pause("Sentinel" + roll),
+                        pause("Cluster" + roll))
+                + row(
+                        "Writes lost in rolling updates",
+                        rounded(value("failover", "Sentinel" + lost), 9),
+                        rounded(value("failover", "Cluster" + lost), 9));
+    }
+
+    private double value(String benchmark, String key) {
+        return results.number(benchmark, key, "value");
+    }
+
+    private double ratio(String benchmark, String key) {
+        return results.number(benchmark, key, "ratio");
+    }
+
+    private String times(String benchmark, String key) {
+        return rounded(ratio(benchmark, key), 2) + " times";
+    }
+
+    private String rate(String benchmark, String key) {
+        return rounded(results.number(benchmark, key, "opsPerSecond"), 2);
+    }
+
+    private String pause(String key) {
+        return rounded(value("failover", key) / 1000, 2) + " s";
+    }
+
+    private String bytes(String key) {
+        return rounded(results.number("size", key, "full"), 3) + " bytes of Redis memory";
+    }
+
+    private static String mebibytes(double value) {
+        return Math.round(value) + " MiB";
+    }
+
+    private static String millicores(double cores) {
+        return Math.round(cores * 1000) + "m";
+    }
+
+    private static String rounded(double value, int significantDigits) {
+        return new DecimalFormat("#,##0.####", DecimalFormatSymbols.getInstance(Locale.ROOT))
+                .format(BigDecimal.valueOf(value).round(new MathContext(significantDigits)));
+    }
+
+    private static String header(String... cells) {
+        return row(cells) + "|---".repeat(cells.length) + "|\n";
+    }
+
+    private static String row(String... cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+}

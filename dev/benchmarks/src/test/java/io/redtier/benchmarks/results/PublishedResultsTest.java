@@ -1,0 +1,123 @@
+package io.redtier.benchmarks.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class PublishedResultsTest {
+    private static final Path ROOT = Path.of("../..");
+    private static final String PLACE = "before\n<!-- figures:results/example -->\nold\n<!-- /figures -->\nafter\n";
+
+    @TempDir
+    Path checkout;
+
+    static List<String> pages() {
+        return Pages.ALL;
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void pageShowsTheStoredResults(String name) throws IOException {
+        String page = Files.readString(ROOT.resolve(name));
+
+        assertThat(page)
+                .as("%s differs from dev/benchmarks/results; run ./redtier bench tables", name)
+                .contains("<!-- figures:")
+                .isEqualTo(Pages.filled(page, new ResultFiles(ROOT).read()));
+    }
+
+    @Test
+    void everyBenchmarkHasATableAndEachResultIsStoredOnce() throws IOException {
+        String page = Files.readString(ROOT.resolve("dev/benchmarks/README.md"));
+
+        assertThat(new ResultFiles(ROOT).read()).isNotEmpty().allSatisfy((benchmark, runs) -> {
+            assertThat(page).containsOnlyOnce("<!-- figures:results/" + benchmark + " -->");
+            assertThat(runs.stream().flatMap(run -> run.results().stream()).map(Run::key))
+                    .doesNotHaveDuplicates();
+        });
+    }
+
+    @Test
+    void recordingReplacesOnlyTheResultsThatWereMeasured() throws IOException {
+        publish("first", list(figure("a", 1), figure("b", 2)));
+        publish("second", list(figure("a", 3)));
+
+        assertThat(Files.readString(checkout.resolve("README.md")))
+                .startsWith("before\n")
+                .containsSubsequence("commit second", "| a | 3 s |", "commit first", "| b | 2 s |")
+                .doesNotContain("| a | 1 s |", "old")
+                .endsWith("<!-- /figures -->\nafter\n");
+
+        publish("third", list(figure("b", 4)));
+
+        assertThat(new ResultFiles(checkout).read().get("example"))
+                .extracting(Run::commit)
+                .containsExactly("third", "second");
+    }
+
+    @Test
+    void recordsTheMedianOfEachResult() throws IOException {
+        publish(
+                "first",
+                list(figure("a", 9), figure("b", 5)),
+                list(figure("a", 2), figure("b", 4)),
+                list(figure("a", 1), figure("b", 70)));
+
+        assertThat(Files.readString(checkout.resolve("README.md")))
+                .contains("Medians of 3 runs.", "| a | 2 s |", "| b | 5 s |");
+    }
+
+    @Test
+    void showsComparisonsInOneRowAndMissedGoalsInBold() throws IOException {
+        publish("first", """
+                [{"name": "hit", "ratio": 1.5, "goal": 1, "met": true, "peer": "theirs", "threads": 16, "opsPerSecond": 1234},
+                 {"name": "hit", "ratio": 0.5, "goal": 1, "met": false, "peer": "theirs", "threads": 64, "opsPerSecond": 2000}]
+                """);
+
+        assertThat(Files.readString(checkout.resolve("README.md")))
+                .contains("| hit | theirs | 16, 64 | 1.50, **0.50** | 1.00 | 1234, 2000 |\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<!-- figures:redis -->\ntext\n", "<!-- figures:redis -->\ntext\n" + PLACE})
+    void keepsTheTextAfterAMarkerWithoutAnEnd(String page) {
+        assertThatThrownBy(() -> Pages.filled(page, Map.of())).hasMessageContaining("add <!-- /figures -->");
+    }
+
+    private static String figure(String name, int value) {
+        return "{\"name\": \"%s\", \"value\": %s, \"unit\": \"s\", \"met\": null}".formatted(name, value);
+    }
+
+    private static String list(String... results) {
+        return "[" + String.join(",", results) + "]";
+    }
+
+    private void publish(String commit, String... outputs) throws IOException {
+        Files.createDirectories(checkout.resolve("dev/benchmarks/results"));
+        Files.createDirectories(checkout.resolve("docs"));
+        for (String page : Pages.ALL) {
+            Files.writeString(checkout.resolve(page), PLACE);
+        }
+        List<String> arguments = new ArrayList<>(List.of(
+                "--root=" + checkout, "--name=example", "--command=bench", "--machine=2 CPUs", "--commit=" + commit));
+        for (String output : outputs) {
+            arguments.add(Files.writeString(Files.createTempFile(checkout, "output", ".json"), output)
+                    .toString());
+        }
+
+        assertThat(new CommandLine(new PublishResults()).execute(arguments.toArray(String[]::new)))
+                .isZero();
+    }
+}
