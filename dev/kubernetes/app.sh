@@ -18,8 +18,9 @@ spec:
 YAML
 }
 
+# start_app [NODE]
 start_app() {
-  k apply -f - >/dev/null <<'YAML'
+  k apply -f - >/dev/null <<YAML
 apiVersion: v1
 kind: Service
 metadata: {name: web}
@@ -36,12 +37,13 @@ spec:
     metadata:
       labels: {app: web, redtier.io/inject: "true"}
     spec:
+      nodeName: "${1:-}"
       terminationGracePeriodSeconds: 5
       securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: web
           image: docker.io/library/python:3-slim
-          command: [python3, -m, http.server, "8080"]
+          command: [python3, -m, http.server, --bind, "$ANY_ADDRESS", "8080"]
           ports: [{name: http, containerPort: 8080}]
           readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}

@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 # ./redtier cluster up --real: a control plane and two nodes, each in a network namespace without a route out.
 # Sourced; expects ROOT, STATE and the files of dev/cli.
-#
-# The control plane (10.200.0.1) routes between the nodes. Node N has the address 10.200.N.2, and its pods are in 10.244.N.0/24.
+
+# shellcheck source=dev/kubernetes/network.sh
+. "$ROOT/dev/kubernetes/network.sh"
 
 REAL=$STATE/real-cluster
 # Namespaces and cgroups have fixed names. This link leads to the checkout that owns them.
@@ -20,6 +21,7 @@ check_real_cluster_needs() {
   [ "$(id -u)" = 0 ] || die "the real cluster needs root, for namespaces and cgroups; run this with sudo."
   [ -x "$REAL_PROGRAMS/bin/kubelet" ] || command -v micromamba >/dev/null \
     || die "the real cluster needs micromamba, which installs Kubernetes from conda-forge; install micromamba and put it on PATH."
+  [ "${NETWORK:-ipv4}" = ipv4 ] || [ -d /proc/sys/net/ipv6 ] || die "this kernel has no IPv6; enable it, or leave out --$NETWORK."
   case "$STATE" in
     /run/* | /var/lib/* | /var/log/*) die "the nodes of the real cluster cannot see $STATE; set REDTIER_STATE to a directory outside /run, /var/lib and /var/log." ;;
   esac
@@ -34,9 +36,10 @@ install_real_cluster_programs() {
     micromamba create --yes --prefix "$REAL_PROGRAMS" --override-channels --channel conda-forge "${REAL_PACKAGES[@]}"
 }
 
-# real_cluster_up PORT: PORT is that of the API server on 127.0.0.1, or 0 for any free port. Removes the cluster if it fails.
+# real_cluster_up PORT [NETWORK]: PORT is that of the API server on 127.0.0.1, or 0 for any free port. Removes the cluster if it fails.
 real_cluster_up() {
   local begin=$SECONDS
+  select_network "${2:-ipv4}"
   check_real_cluster_needs
   ! real_cluster_exists || die "the real cluster exists already; remove it with: ./redtier cluster down --real"
   install_real_cluster_programs
@@ -46,6 +49,7 @@ real_cluster_up() {
   trap remove_real_cluster_and_exit EXIT
   mkdir -p "$REAL"/{pki,logs}
   chmod 700 "$REAL"
+  echo "$NETWORK" >"$REAL/network"
   progress "created the network and the certificates" prepare_real_cluster
   start_machine control-plane
   forward_api_server "$1"
@@ -71,17 +75,12 @@ remove_real_cluster_and_exit() {
 prepare_real_cluster() {
   local node control=(ip -netns redtier-control-plane)
   create_network_namespace control-plane
-  "${control[@]}" address add 10.200.0.1/32 dev lo
+  "${control[@]}" address add "$CONTROL_ADDRESS" dev lo
   for node in "${REAL_NODES[@]}"; do
     create_network_namespace "node-$node"
     "${control[@]}" link add "node-$node" up type veth peer name eth0 netns "redtier-node-$node"
-    "${control[@]}" address add "10.200.$node.1/24" dev "node-$node"
-    ip -netns "redtier-node-$node" -batch - <<IP
-address add 10.200.$node.2/24 dev eth0
-link set eth0 up
-route add default via 10.200.$node.1
-IP
-    "${control[@]}" route add "10.244.$node.0/24" via "10.200.$node.2"
+    ip -netns "redtier-node-$node" link set eth0 up
+    each_family connect_node "$node"
     create_cgroup "redtier-node-$node"
   done
   cd "$REAL/pki" || return
@@ -89,15 +88,34 @@ IP
   create_certificate ca /CN=redtier-real-cluster
   local signed=(-CA ca.crt -CAkey ca.key -addext "basicConstraints=critical,CA:FALSE")
   create_certificate server /CN=kube-apiserver "${signed[@]}" \
-    -addext subjectAltName=IP:127.0.0.1,IP:10.200.0.1,IP:10.96.0.1,DNS:kubernetes.default.svc
+    -addext "subjectAltName=IP:127.0.0.1,IP:$CONTROL_ADDRESS,IP:$API_SERVICE_ADDRESS,DNS:kubernetes.default.svc"
   create_certificate admin /O=system:masters/CN=admin "${signed[@]}"
-  write_kubeconfig "$REAL/internal.kubeconfig" 10.200.0.1:6443
+  write_kubeconfig "$REAL/internal.kubeconfig" "$API_SERVER"
+}
+
+# connect_node NUMBER: adds the addresses and routes of one IP family.
+connect_node() {
+  ip -netns redtier-control-plane -batch - <<IP
+address add $(link_address "$1" 1)/$LINK_BITS dev node-$1
+route add $(node_pod_network "$1") via $(link_address "$1" 2)
+IP
+  ip -netns "redtier-node-$1" address add "$(link_address "$1" 2)/$LINK_BITS" dev eth0
+  ip -netns "redtier-node-$1" route add default via "$(link_address "$1" 1)"
 }
 
 create_network_namespace() {
   ip netns add "redtier-$1"
   ip -netns "redtier-$1" link set lo up
-  ip netns exec "redtier-$1" sysctl -qw net.ipv4.ip_forward=1
+  each_family enable_forwarding "$1"
+}
+
+enable_forwarding() {
+  if [ "$IP_FAMILY" = ipv6 ]; then
+    # Duplicate address detection would make each new link unusable for a second.
+    ip netns exec "redtier-$1" sysctl -qw net.ipv6.conf.{all,default}.{disable_ipv6=0,accept_dad=0,forwarding=1}
+  else
+    ip netns exec "redtier-$1" sysctl -qw net.ipv4.ip_forward=1
+  fi
 }
 
 # The parent of a node's pods, in the one hierarchy of cgroups v2 or in each hierarchy of v1.
@@ -155,7 +173,7 @@ on_machine() { nsenter --all --target "$(pgrep --parent "$(cat "$REAL/$1.pid")")
 forward_api_server() {
   local port=
   cd "$REAL" || return
-  detach forward-inside nsenter --net=/run/netns/redtier-control-plane socat UNIX-LISTEN:api.socket,fork TCP:10.200.0.1:6443,nodelay
+  detach forward-inside nsenter --net=/run/netns/redtier-control-plane socat UNIX-LISTEN:api.socket,fork TCP:127.0.0.1:6443,nodelay
   detach forward socat "TCP-LISTEN:$1,bind=127.0.0.1,fork,reuseaddr,nodelay" UNIX-CONNECT:api.socket
   cd "$OLDPWD" || return
   echo "$DETACHED" >"$REAL/forward.pid"
@@ -255,7 +273,7 @@ stop_machines() {
   done
 }
 
-# real_cluster ACTION PORT
+# real_cluster ACTION PORT NETWORK
 real_cluster() {
   if [ "$1" != up ]; then
     real_cluster_exists || die "the real cluster is not up; start it with: ./redtier cluster up --real"
@@ -263,7 +281,7 @@ real_cluster() {
   fi
   case "$1" in
     up)
-      real_cluster_up "$2"
+      real_cluster_up "$2" "$3"
       say "  export KUBECONFIG=\$(./redtier cluster kubeconfig --real)"
       say "  ./redtier cluster down --real"
       ;;

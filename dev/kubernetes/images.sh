@@ -2,6 +2,7 @@
 # The images of the real cluster, whose nodes cannot pull any. Sourced; expects ROOT, STATE and the files of dev/cli.
 #
 # All are built on one Debian 12 base with Java, Redis 7.0 and Python, so that a node unpacks only one large layer.
+# Redtier's own images add the Java version of the default base image.
 
 NODE_BASE=localhost/redtier-kubernetes-base:1
 
@@ -17,17 +18,20 @@ prepare_node_images() {
   derive_image localhost/redtier-pause:1 <<<'ENTRYPOINT ["sleep", "infinity"]'
   derive_image docker.io/library/python:3-slim <<<'CMD ["python3"]'
   derive_image docker.io/library/redis:7.0 <<<'CMD ["redis-server"]'
-  # The examples use redis:8.2, which neither Debian nor conda-forge has. Both tags run Redis 8.0, as status.version shows.
+  # The examples use redis:8.8, which Debian does not have. Both tags run Redis 8.0, as status.version shows.
   local tag
-  for tag in 8.0 8.2; do
+  for tag in 8.0 8.8; do
     derive_image "docker.io/library/redis:$tag" "$SERVERS/redis-8.0" <<'CONTAINERFILE'
 COPY redis-8.0 /opt/redis
 ENV PATH=/opt/redis/bin:/usr/local/bin:/usr/bin:/bin
 CMD ["redis-server"]
 CONTAINERFILE
   done
+  # The test of a release pulls Redtier's images from a registry.
+  [ -z "${PULL_REDTIER_IMAGES:-}" ] || return 0
   prepare_database_images
-  BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$NODE_BASE" | sed -n '/^  ok /p'
+  add_image_java "$NODE_BASE"
+  BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$JAVA_BASE" | sed -n '/^  ok /p'
   local module
   for module in "${IMAGE_MODULES[@]}"; do NODE_IMAGES+=("docker.io/redtier/$module:$(product_version)"); done
 }

@@ -20,8 +20,8 @@ reconnect_node() {
 }
 
 change_link_rules() {
-  on_node "$1" iptables --wait --table raw "$2" PREROUTING --in-interface eth0 --jump DROP
-  on_node "$1" iptables --wait --table mangle "$2" POSTROUTING --out-interface eth0 --jump DROP
+  on_node "$1" "$IPTABLES" --wait --table raw "$2" PREROUTING --in-interface eth0 --jump DROP
+  on_node "$1" "$IPTABLES" --wait --table mangle "$2" POSTROUTING --out-interface eth0 --jump DROP
 }
 
 # other_node NODE

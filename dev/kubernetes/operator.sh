@@ -34,10 +34,20 @@ upgrade_operator() {
   await_operators "$(product_version)"
 }
 
-# roll_back_operator VERSION
+prepare_rollback() {
+  did "kubectl redtier prepare-rollback" "$(java_program)" -cp "$ROOT/plugin/target/kubectl-redtier.jar" io.redtier.kubectl.Main \
+    prepare-rollback --all-namespaces --request-timeout 1m
+}
+
+# roll_back_operator VERSION: the commands of docs/upgrade.md.
 roll_back_operator() {
+  build
+  prepare_rollback
   excuse_operator_pods
   did "helm rollback" in_system helm rollback redtier --wait --timeout 5m
+  # kubectl has cached that v1 is the preferred version.
+  kubectl api-resources >/dev/null
+  prepare_rollback
   await_operators "$1"
   excuse_operator_pods 0
 }

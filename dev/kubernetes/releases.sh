@@ -35,12 +35,13 @@ build_release() {
 
 # build_release_image VERSION TOOL BASE MODULE: 0.1.0 has no Dockerfiles, so the jars of all releases go through the current ones.
 build_release_image() {
-  local context=$RELEASES/$1/image-$4 source=$RELEASES/$1/$4/target
-  rm -rf "$context" && mkdir -p "$context/$4/target/native" "$context/dev/demo"
+  local context=$RELEASES/$1/image-$4 source=$RELEASES/$1/$4/target module
+  module=$(image_directory "$4")
+  rm -rf "$context" && mkdir -p "$context/$module/target/native" "$context/dev/demo"
   cp -R "$ROOT/LICENSE" "$context/"
   cp -R "$ROOT/dev/demo/image" "$context/dev/demo/"
   find "$source" -maxdepth 1 \( -name quarkus-app -o -name '*.jar' -o -name lib -o -name native -o -name jvm.options \) \
-    -exec cp -R -t "$context/$4/target" {} +
-  BUILDAH_ISOLATION=chroot "$2" build --file "$ROOT/$4/Dockerfile" --build-arg "BASE=$3" --build-arg "JDK=$3" --build-arg "VERSION=$1" \
-    --build-arg "BUILDPLATFORM=$(own_platform)" --tag "docker.io/redtier/$4:$1" "$context"
+    -exec cp -R -t "$context/$module/target" {} +
+  BUILDAH_ISOLATION=chroot "$2" build --file "$ROOT/$module/Dockerfile" --build-arg "BASE=$3" --build-arg "JDK=$3" --build-arg "VERSION=$1" \
+    --build-arg "NATIVE_BASE=$3" --build-arg "BUILDPLATFORM=$(own_platform)" --tag "docker.io/redtier/$4:$1" "$context"
 }

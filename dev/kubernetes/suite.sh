@@ -6,11 +6,16 @@ CASES=$ROOT/dev/kubernetes/cases
 SUITE=$STATE/kubernetes-tests
 KIND_CLUSTER=redtier-tests
 
-# test_on_kubernetes [--kind] [CASE...]
+# test_on_kubernetes [--kind | --ipv6 | --dual-stack] [CASE...]
 test_on_kubernetes() {
   local name names failed=() begin=$SECONDS
   PROVIDER=real
-  if [ "${1:-}" = --kind ]; then PROVIDER=kind && shift; fi
+  select_network ipv4
+  case "${1:-}" in
+    --kind) PROVIDER=kind && shift ;;
+    --ipv6 | --dual-stack) select_network "${1#--}" && shift ;;
+  esac
+  [[ "${1:-}" != --* ]] || usage_error "test --kubernetes: unexpected option '$1'; use one of --kind, --ipv6 and --dual-stack"
   mapfile -t names < <(ls "$CASES")
   for name in "$@"; do
     [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
@@ -50,11 +55,14 @@ test_on_kubernetes() {
 use_real_cluster() {
   export KUBECONFIG=$REAL/kubeconfig
   if real_cluster_is_up; then
+    [ "$NETWORK" = ipv4 ] || [ "$(cat "$REAL/network")" = "$NETWORK" ] \
+      || die "test --kubernetes --$NETWORK: the running cluster has another network; remove it first: ./redtier cluster down --real"
+    select_network "$(cat "$REAL/network")"
     reject_installed_redtier "test --kubernetes" "start with an empty cluster: ./redtier cluster down --real"
     prepare_node_images
     progress "loaded the images" load_into_real_cluster "${NODE_IMAGES[@]}"
   else
-    real_cluster_up 0
+    real_cluster_up 0 "$NETWORK"
     trap remove_real_cluster_and_exit EXIT
   fi
   AUDIT_COMMAND=(cat "$REAL/logs/audit.log")
