@@ -1,6 +1,6 @@
 # An app without the sidecar, and a policy on its route. The policy denies requests that cannot be counted, so a failed check
 # shows up as a failed request.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata: {name: limits, namespace: shop}
 spec:
@@ -32,7 +32,7 @@ spec:
           ports: [{name: http, containerPort: 8080}]
           readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata: {name: edge, namespace: shop}
 spec:

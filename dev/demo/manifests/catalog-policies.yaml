@@ -1,4 +1,4 @@
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: catalog
@@ -20,7 +20,7 @@ spec:
 ---
 # Each user counts alone, at each address: whoever gives the name of somebody else uses up nothing of theirs. Requests without
 # X-User-Id from one address count together, so that leaving it out is no way around the limit.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: catalog-limits

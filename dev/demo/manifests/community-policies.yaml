@@ -1,5 +1,5 @@
 # Feeds, the leaderboard and who was here. Most of it are sorted sets, bitmaps and HyperLogLogs, which need a key prefix only.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata: {name: community, namespace: shop}
 spec:

@@ -1,4 +1,4 @@
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata: {name: hello-cache, namespace: shop}
 spec:

@@ -1,4 +1,4 @@
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata: {name: hello-limits, namespace: shop}
 spec:

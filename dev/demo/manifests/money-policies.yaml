@@ -1,5 +1,5 @@
 # Sessions, points and notifications of the shop's users. Redis must not evict them (memory.policy: noeviction).
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: accounts
@@ -29,7 +29,7 @@ spec:
 ---
 # Mails to all users. Two workloads share these queues and nothing else: the shop adds jobs, the mailer does them.
 # Redis must keep them (persistence.mode: AppendOnly).
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: mail
@@ -49,7 +49,7 @@ spec:
       maxAttempts: 3
       backoff: {initial: 2s, factor: 2, max: 1m}
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: accounts-limits

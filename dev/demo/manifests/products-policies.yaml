@@ -1,5 +1,5 @@
 # What people do with products: look for them, view and like them, buy them.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata: {name: products, namespace: shop}
 spec:

@@ -30,7 +30,7 @@ spec:
       terminationGracePeriodSeconds: 5
       containers:
         - name: rates
-          image: redtier/sample-app:0.3.0-SNAPSHOT
+          image: redtier/sample-app:1.0.0-SNAPSHOT
           env:
             - {name: PROGRAM, value: rates}
             - {name: JAVA_TOOL_OPTIONS, value: "-Xmx24m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xss512k"}
@@ -53,7 +53,7 @@ spec:
           emptyDir: {}
 ---
 # A rate is good for a minute; the last one that was given is kept for a day, for the time that the service is down.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:
   name: catalog-rates
@@ -76,7 +76,7 @@ spec:
 ---
 # What all instances together may ask of the service. The shop checks it by name before each call, so no request from outside
 # matches it.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
   name: catalog-rates

@@ -1,12 +1,12 @@
 # One primary, two replicas, three sentinels.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
   name: shop
   namespace: shop
 spec:
   mode: Sentinel
-  # The Redis of this machine: 7.0 on Debian 12, which its makers no longer fix. In production, use "8.2", see docs/versions.md.
+  # The Redis of this machine: 7.0 on Debian 12, which its makers no longer fix. In production, use "8.8", see docs/versions.md.
   version: "7.0"
   replicas: 2
   memory:

@@ -1,5 +1,5 @@
 # For both apps, whatever they are written in: who is on trial has 5 requests an hour in all.
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata: {name: trial, namespace: shop}
 spec:

@@ -19,7 +19,7 @@ spec:
         - {name: policy, configMap: {name: deployment-worker-redtier}}
         - {name: binding, secret: {secretName: deployment-worker-redtier-binding}}
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata: {name: worker}
 spec:
@@ -36,7 +36,7 @@ spec:
     jobs: {workers: 2, visibilityTimeout: 30s, keepCompleted: 10m}
     reports: {workers: 2, visibilityTimeout: 30m}
 ---
-apiVersion: redtier.io/v1alpha1
+apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata: {name: worker}
 spec:
