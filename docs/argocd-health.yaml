@@ -38,10 +38,14 @@ data:
       return from("Degraded", "Degraded")
     elseif is("Reconciling", "True") then
       return from("Reconciling", "Progressing")
-    elseif is("Degraded", "True") then
-      return from("Degraded", "Degraded")
-    elseif is("NotIntercepted", "True") then
-      return from("NotIntercepted", "Degraded")
+    end
+
+    -- This list is generated from the catalog of conditions.
+    local degrading = {{"Degraded", "True"}, {"NotIntercepted", "True"}}
+    for _, bad in ipairs(degrading) do
+      if is(bad[1], bad[2]) then
+        return from(bad[1], "Degraded")
+      end
     end
 
     local main = ({RedisCluster = "Ready", ExternalRedis = "Ready", RedisBackup = "Verified"})[obj.kind] or "Enforced"

@@ -1,0 +1,479 @@
+openapi: 3.0.3
+info:
+  title: Redtier local API
+  version: "1"
+  description: |
+    Locks, jobs, caches and rate limits for the app in the sidecar's pod. The guide is docs/local-api.md.
+    Each request needs the header `Redtier-Api: 1`. Errors are problem documents (RFC 9457).
+servers:
+  - url: http://127.0.0.1:15902
+security:
+  - apiHeader: []
+
+paths:
+  /v1/locks/{lock}/keys/{key}:
+    parameters:
+      - {name: lock, in: path, required: true, description: The lock's name in a CachePolicy., schema: {type: string}}
+      - $ref: "#/components/parameters/key"
+    post:
+      operationId: holdLock
+      tags: [locks]
+      summary: Acquires a lock, and holds it until the caller closes the connection.
+      parameters:
+        - {name: wait, in: query, description: Whether to wait for up to the policy's maxWait., schema: {type: boolean, default: true}}
+      responses:
+        "200":
+          description: >-
+            The lock is held. One line follows immediately, and then one per second. The response ends only when the lock is
+            lost, so read it as a stream.
+          headers:
+            Redtier-Fencing-Token: {description: Present if the policy sets fencing., schema: {type: integer, format: int64}}
+          content:
+            application/x-ndjson: {schema: {$ref: "#/components/schemas/LockState"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/caches/{cache}/keys/{key}:
+    parameters:
+      - $ref: "#/components/parameters/cache"
+      - $ref: "#/components/parameters/key"
+    get:
+      operationId: readValue
+      tags: [caches]
+      summary: Returns the cached value, or a lease to load it. Waits while another caller loads it.
+      parameters:
+        - {name: lease, in: query, description: "With false, a miss neither waits nor takes a lease.", schema: {type: boolean, default: true}}
+        - {name: refresh, in: query, description: "With true, a hit has a lease if the policy wants the value reloaded early.", schema: {type: boolean, default: false}}
+      responses:
+        "200":
+          description: The outcome of the read.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Read"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+    put:
+      operationId: writeValue
+      tags: [caches]
+      summary: Stores a value. JSON null stores that the value does not exist, if the policy has a negativeTtl.
+      parameters:
+        - {name: lease, in: query, description: "The lease of a read, which this call ends. Without a lease, the value replaces any other.", schema: {type: string}}
+        - {name: ttl, in: query, description: "A TTL below the policy's, such as 30s.", schema: {type: string}}
+        - {name: tag, in: query, description: The value's tags., style: form, explode: true, schema: {type: array, items: {type: string}}}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Json"}}
+      responses:
+        "200":
+          description: The write has ended.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Written"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+    delete:
+      operationId: invalidateValue
+      tags: [caches]
+      summary: Invalidates a value. A load in progress does not store its result.
+      responses:
+        "204": {description: The value is invalidated.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/caches/{cache}/keys/{key}/leases/{lease}:
+    parameters:
+      - $ref: "#/components/parameters/cache"
+      - $ref: "#/components/parameters/key"
+      - {name: lease, in: path, required: true, description: The lease of a read., schema: {type: string}}
+    delete:
+      operationId: releaseLease
+      tags: [caches]
+      summary: Ends a lease without a value, so that another caller may load it.
+      responses:
+        "204": {description: The lease has ended.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/caches/{cache}/purge:
+    parameters:
+      - $ref: "#/components/parameters/cache"
+    post:
+      operationId: purgeCache
+      tags: [caches]
+      summary: Invalidates all values, or all HTTP responses, of a cache.
+      responses:
+        "204": {description: The cache is purged.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/tags/invalidate:
+    post:
+      operationId: invalidateTags
+      tags: [caches]
+      summary: Invalidates the values and HTTP responses with any of these tags, in all caches of the workload.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Tags"}}
+      responses:
+        "204": {description: The tags are invalidated.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/limits/{limit}/check:
+    parameters:
+      - {name: limit, in: path, required: true, description: The limit's name in a RateLimitPolicy., schema: {type: string}}
+    post:
+      operationId: checkLimit
+      tags: [limits]
+      summary: Counts a cost for a subject, if the limit allows it.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Check"}}
+      responses:
+        "200":
+          description: The decision, also if it is a rejection.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Decision"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+    get:
+      operationId: getQueue
+      tags: [jobs]
+      summary: Returns the number of jobs in each state.
+      responses:
+        "200":
+          description: The queue's statistics.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/QueueStats"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}/jobs:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+    post:
+      operationId: addJob
+      tags: [jobs]
+      summary: Adds a job. The body is its payload, at most 1 MiB and not null.
+      parameters:
+        - {name: id, in: query, description: "An idempotency key. Default: a random ID.", schema: {type: string, minLength: 1, maxLength: 256}}
+        - {name: delay, in: query, description: "How long the job waits before its first attempt, such as 30s or 24h.", schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Json"}}
+      responses:
+        "200":
+          description: The queue already has a job with this ID, which is unchanged.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Added"}}
+        "201":
+          description: The job was added.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Added"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+      callbacks:
+        delivery:
+          "/_redtier/jobs/{$request.path.queue}":
+            post:
+              summary: The sidecar of a pod with redtier.io/job-queues posts the job to its app, with a bearer token.
+              security:
+                - jobToken: []
+              requestBody:
+                required: true
+                content:
+                  application/json: {schema: {$ref: "#/components/schemas/Delivery"}}
+              responses:
+                2XX:
+                  description: Completes the job. A JSON body of up to 64 KiB is its result.
+                  content:
+                    application/json: {schema: {$ref: "#/components/schemas/Json"}}
+                default: {description: "Fails the attempt, unless the app is starting or stopping."}
+
+  /v1/queues/{queue}/jobs/{id}:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: getJob
+      tags: [jobs]
+      summary: Returns the state of a job.
+      responses:
+        "200":
+          description: The job.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Job"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}/jobs/{id}/progress:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: reportProgress
+      tags: [jobs]
+      summary: Restarts the visibilityTimeout of a job that is being delivered to this pod.
+      parameters:
+        - {name: percent, in: query, description: "The job's progress, for its state and a progress event.", schema: {type: integer, minimum: 0, maximum: 100}}
+        - {name: attempt, in: query, description: "The attempt of the delivery. With it, the call fails if this pod already runs a later attempt.", schema: {type: integer, minimum: 1}}
+      responses:
+        "204": {description: The job still belongs to this pod.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}/events:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+    get:
+      operationId: streamEvents
+      tags: [jobs]
+      summary: Streams the events of the queue's jobs, from all workers.
+      responses:
+        "200":
+          description: One event per line, until the caller closes the connection.
+          content:
+            application/x-ndjson: {schema: {$ref: "#/components/schemas/JobEvent"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}/dead:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+    get:
+      operationId: listDeadLetters
+      tags: [jobs]
+      summary: Lists the dead letters without their payloads, the newest first.
+      parameters:
+        - {name: skip, in: query, description: How many to leave out., schema: {type: integer, minimum: 0, default: 0}}
+        - {name: count, in: query, description: How many to return., schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
+      responses:
+        "200":
+          description: A page of dead letters.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/DeadLetters"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}/dead/{id}:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+      - $ref: "#/components/parameters/id"
+    delete:
+      operationId: discardDeadLetter
+      tags: [jobs]
+      summary: Deletes a dead letter.
+      responses:
+        "204": {description: The dead letter is deleted.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/queues/{queue}/dead/{id}/requeue:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: requeueDeadLetter
+      tags: [jobs]
+      summary: Runs a dead letter again, from its first attempt.
+      responses:
+        "204": {description: The job is waiting again.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+components:
+  securitySchemes:
+    apiHeader: {type: apiKey, in: header, name: Redtier-Api, description: Always 1. It is not a secret.}
+    jobToken: {type: http, scheme: bearer, description: The value of REDTIER_JOB_TOKEN in the app's environment.}
+
+  parameters:
+    cache: {name: cache, in: path, required: true, description: The cache's name in a CachePolicy., schema: {type: string}}
+    queue: {name: queue, in: path, required: true, description: The queue's name in a CachePolicy., schema: {type: string}}
+    key: {name: key, in: path, required: true, description: Percent-encoded UTF-8., schema: {type: string, minLength: 1, maxLength: 1024}}
+    id: {name: id, in: path, required: true, description: "The job's ID, as percent-encoded UTF-8.", schema: {type: string}}
+
+  responses:
+    BadRequest:
+      description: "bad-request: the URL, a parameter or the body is invalid."
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    Forbidden:
+      description: "forbidden: Redtier-Api is missing, Host is wrong, or a browser or proxy sent the request."
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    NotFound:
+      description: "unknown-name: the workload's policies lack the name. job-not-found: the queue has no such job."
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    Timeout:
+      description: "timeout: the body did not arrive within 10 s."
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    Conflict:
+      description: "locked: another owner has the lock. lease-expired: the lease has ended. job-lost: this pod no longer has the job."
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    TooLarge:
+      description: "too-large: the body or the value exceeds its limit."
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    Unavailable:
+      description: "unavailable, not-replicated, no-policy or overloaded: try again later."
+      headers:
+        Retry-After: {required: true, description: Seconds., schema: {type: integer}}
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+
+  schemas:
+    Json: {description: Any JSON value.}
+    Problem:
+      type: object
+      required: [type, title, status, detail]
+      properties:
+        type: {type: string, pattern: "^urn:redtier:problem:"}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string}
+        retryAfterSeconds: {type: integer, description: Present with status 503.}
+    LockState:
+      type: object
+      required: [state]
+      properties:
+        state: {type: string, enum: [held, lost]}
+        fencingToken: {type: integer, format: int64, description: Present if the policy sets fencing.}
+    Read:
+      type: object
+      required: [status]
+      properties:
+        status:
+          type: string
+          enum: [hit, stale, miss, bypass]
+          description: >-
+            hit: the value is cached. stale: Redis is unavailable, and the policy allows an old value. miss: load the value,
+            and store it with the lease. bypass: load the value, and do not store it.
+        value: {$ref: "#/components/schemas/Json"}
+        lease: {type: string}
+    Written:
+      type: object
+      required: [stored]
+      properties:
+        stored: {type: boolean, description: "False if the value was not cached, for example because its key was invalidated during the load."}
+    Tags:
+      type: object
+      required: [tags]
+      properties:
+        tags: {type: array, items: {type: string}}
+    Check:
+      type: object
+      required: [subject]
+      properties:
+        subject: {type: string, minLength: 1}
+        cost: {type: integer, format: int64, minimum: 1, default: 1}
+        plan: {type: string, description: The plan whose rate applies.}
+    Decision:
+      type: object
+      required: [allowed, degraded, delayMillis, headers]
+      properties:
+        allowed: {type: boolean}
+        degraded: {type: boolean, description: "Whether Redis was unavailable, so that onRedisFailure decided."}
+        delayMillis: {type: integer, format: int64, description: How long an allowed caller must wait for its turn.}
+        remaining: {type: integer, format: int64}
+        retryAfterMillis: {type: integer, format: int64}
+        resetAfterMillis: {type: integer, format: int64}
+        headers: {type: object, additionalProperties: {type: string}, description: Rate limit headers for the app's own response.}
+    QueueStats:
+      type: object
+      required: [waiting, running, delayed, dead, oldestAgeMillis]
+      properties:
+        waiting: {type: integer, format: int64}
+        running: {type: integer, format: int64}
+        delayed: {type: integer, format: int64}
+        dead: {type: integer, format: int64}
+        oldestAgeMillis: {type: integer, format: int64}
+    Added:
+      type: object
+      required: [id, added]
+      properties:
+        id: {type: string}
+        added: {type: boolean}
+    Job:
+      type: object
+      required: [id, state, attempts, progress, addedAt]
+      properties:
+        id: {type: string}
+        state: {type: string, enum: [waiting, delayed, running, completed, dead]}
+        attempts: {type: integer}
+        progress: {type: integer}
+        addedAt: {type: string, format: date-time}
+        error: {type: string}
+        payload: {$ref: "#/components/schemas/Json"}
+    DeadLetters:
+      type: object
+      required: [jobs]
+      properties:
+        jobs: {type: array, items: {$ref: "#/components/schemas/Job"}}
+    JobEvent:
+      type: object
+      required: [type]
+      properties:
+        type:
+          type: string
+          enum: [subscribed, heartbeat, progress, completed, failed, dead]
+          description: Events are received from subscribed on. If subscribed appears again, events may have been missed.
+        id: {type: string}
+        attempt: {type: integer}
+        progress: {type: integer}
+        error: {type: string}
+        result: {$ref: "#/components/schemas/Json"}
+    Delivery:
+      type: object
+      required: [queue, id, attempt, payload]
+      properties:
+        queue: {type: string}
+        id: {type: string}
+        attempt: {type: integer}
+        payload: {$ref: "#/components/schemas/Json"}

@@ -1,0 +1,140 @@
+# The manual as a site. Build it with ./redtier docs, which provides Mermaid and the Javadoc.
+site_name: Redtier
+site_description: A Kubernetes operator for Redis and Valkey, with caching, rate limits, locks and queues for apps
+site_url: !ENV [DOCS_URL, ""]
+repo_url: !ENV [DOCS_REPOSITORY, ""]
+edit_uri: ""
+site_dir: target/site
+use_directory_urls: false
+
+nav:
+  - Home: index.md
+  - Get started:
+      - Quickstart: quickstart.md
+      - When to choose Redtier: comparison.md
+      - Install: install.md
+      - Platforms: platforms.md
+      - Production checklist: production.md
+      - Upgrade and roll back: upgrade.md
+  - Operate Redis:
+      - rediscluster.md
+      - resilience.md
+      - maintenance.md
+      - quotas.md
+      - memory-usage.md
+      - Backup and migration:
+          - backup.md
+          - velero.md
+          - migrate.md
+          - migrate-cloud.md
+      - Network and security:
+          - networking.md
+          - tls.md
+          - security.md
+          - acl.md
+      - Incidents:
+          - runbooks.md
+          - troubleshooting.md
+  - Use from apps:
+      - clients.md
+      - policies.md
+      - add-redtier.md
+      - framework-caches.md
+      - tags.md
+      - sidecar.md
+      - local-api.md
+      - external-redis.md
+      - patterns.md
+      - Sample app: sample-app.md
+      - Rate limits:
+          - rate-limits.md
+          - api-limits.md
+          - gateways.md
+          - rate-limit-service.md
+          - limits-in-memory.md
+  - Reference:
+      - guarantees.md
+      - Kubernetes API:
+          - Labels, annotations, conditions: api-reference.md
+          - api-rediscluster.md
+          - api-redisbackup.md
+          - api-externalredis.md
+          - api-cachepolicy.md
+          - api-ratelimitpolicy.md
+      - runtime.md
+      - Javadoc: javadoc/index.html
+      - instance-health.md
+      - kubectl.md
+      - metrics.md
+      - tracing.md
+      - performance.md
+      - versions.md
+      - changelog.md
+  - Contribute:
+      - contributing.md
+      - design.md
+      - design-decisions.md
+      - stored-formats.md
+      - embedded-cluster.md
+      - real-cluster.md
+      - benchmarks.md
+      - security-policy.md
+
+extra:
+  # Pages that are outside docs/, with their paths in the repository.
+  outside_pages:
+    changelog.md: CHANGELOG.md
+    security-policy.md: SECURITY.md
+    benchmarks.md: dev/benchmarks/README.md
+    sample-app.md: sample-app/README.md
+  # Factors for the search rank. Guides come before the pages that mention every feature.
+  search_boost:
+    0.3: [api-reference.md, api-rediscluster.md, api-redisbackup.md, api-externalredis.md, api-cachepolicy.md, api-ratelimitpolicy.md,
+          changelog.md, benchmarks.md, contributing.md, design.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md]
+
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+hooks:
+  - dev/site/hooks/github_markdown.py
+  - dev/site/hooks/repository_links.py
+  - dev/site/hooks/extra_files.py
+
+theme:
+  name: material
+  custom_dir: dev/site/theme
+  # The site loads nothing from other hosts.
+  font: false
+  icon:
+    logo: material/layers-triple
+  features:
+    - content.code.copy
+    - navigation.footer
+    - navigation.sections
+    - navigation.tabs
+    - search.highlight
+    - toc.follow
+  palette:
+    - {media: "(prefers-color-scheme: light)", scheme: default, primary: custom, accent: deep orange}
+    - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: custom, accent: deep orange}
+
+extra_css: [assets/site.css]
+extra_javascript: [assets/diagrams.js]
+
+plugins:
+  - search:
+      separator: '[\s\-,:!=\[\]()"`/]+|\.(?!\d)'
+
+markdown_extensions:
+  - admonition
+  - tables
+  - toc: {permalink: true, toc_depth: 4}
+  - pymdownx.escapeall
+  - pymdownx.highlight
+  - pymdownx.tasklist
+  - pymdownx.superfences:
+      custom_fences:
+        - {name: mermaid, class: diagram, format: !!python/name:pymdownx.superfences.fence_div_format }
