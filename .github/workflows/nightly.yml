@@ -27,7 +27,6 @@ jobs:
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
           sudo apt-get update
           sudo apt-get install -y debian-archive-keyring
-      # The contract tests expect the messages of Kubernetes 1.36, the default of this version of kind.
       - if: matrix.option == '--real-api'
         uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with: {version: v0.32.0}
@@ -47,7 +46,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        scenario: [edge, steers, usage, plans, migrate, accidents]
+        scenario: [edge, steers, usage, plans, migrate, accidents, any-language, tracing, valkey, network]
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0

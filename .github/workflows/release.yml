@@ -1,6 +1,4 @@
-# A tag such as v0.1.0 publishes images, charts and library. The secrets that it needs: MAVEN_CENTRAL_USERNAME and
-# MAVEN_CENTRAL_PASSWORD (a token of central.sonatype.com for the namespace io.redtier), SIGNING_KEY (an armored private key of
-# GnuPG) and SIGNING_PASSPHRASE.
+# A tag such as v1.0.0 publishes a release. docs/contributing.md lists the secrets that this workflow needs.
 name: Release
 
 on:
@@ -11,93 +9,65 @@ permissions:
   contents: read
 
 jobs:
-  version:
-    runs-on: ubuntu-24.04
-    outputs:
-      version: ${{ steps.read.outputs.version }}
-      registry: ${{ steps.read.outputs.registry }}
-    steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-      - id: read
-        run: |
-          version=${GITHUB_REF_NAME#v}
-          for chart in redtier redtier-sidecar; do
-            grep -qx "version: $version" "helm/$chart/Chart.yaml" \
-              || { echo "::error::the tag is $GITHUB_REF_NAME, but helm/$chart/Chart.yaml has another version"; exit 1; }
-          done
-          echo "version=$version" >>"$GITHUB_OUTPUT"
-          # Names of images are in lower case.
-          echo "registry=ghcr.io/${GITHUB_REPOSITORY,,}" >>"$GITHUB_OUTPUT"
-
   checks:
     uses: ./.github/workflows/checks.yml
 
-  images:
-    needs: [version, checks]
+  release:
+    needs: checks
     runs-on: ubuntu-24.04
+    timeout-minutes: 60
     permissions:
-      contents: read
+      contents: write
       packages: write
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
-      # Its builder knows several platforms; no emulation is needed, for nothing runs in the images while they are built.
-      - uses: docker/setup-buildx-action@8d2750c68a42422c14e847fe6c8ac0403b4cbd6f # v3.12.0
+        with: {distribution: temurin, java-version: "17"}
+      # cosign, syft and grype come from conda-forge, and the runner has Miniconda.
+      - name: Prepare
+        run: |
+          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge micromamba grype
+          mkdir "$RUNNER_TEMP/bin" && ln -s "$RUNNER_TEMP"/tools/bin/{micromamba,grype} "$RUNNER_TEMP/bin/"
+          echo "$RUNNER_TEMP/bin" >>"$GITHUB_PATH"
+          {
+            echo "VERSION=${GITHUB_REF_NAME#v}"
+            echo "FILES=.redtier/release/${GITHUB_REF_NAME#v}/files"
+            echo "REGISTRY=ghcr.io/${GITHUB_REPOSITORY,,}"
+            echo "SOURCE_URL=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          } >>"$GITHUB_ENV"
+      - name: Build
+        run: ./redtier release "$VERSION" --registry "$REGISTRY" --source-url "$SOURCE_URL" build
+        env:
+          MAVEN_GPG_KEY: ${{ secrets.SIGNING_KEY }}
+          MAVEN_GPG_PASSPHRASE: ${{ secrets.SIGNING_PASSPHRASE }}
+      - name: Scan the images, the libraries and the plugin
+        run: |
+          status=0
+          for sbom in "$FILES"/*.cdx.json; do
+            echo "== $sbom"
+            grype "sbom:$sbom" --only-fixed --fail-on high || status=1
+          done
+          exit "$status"
       - uses: docker/login-action@c94ce9fb468520275223c153574b00df6fe4bcc9 # v3.7.0
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
-      - run: ./redtier images --tool docker --platform linux/amd64,linux/arm64 --push "$REGISTRY"
-        env:
-          REGISTRY: ${{ needs.version.outputs.registry }}
-
-  charts:
-    needs: [version, images]
-    runs-on: ubuntu-24.04
-    permissions:
-      contents: read
-      packages: write
-    env:
-      REGISTRY: ${{ needs.version.outputs.registry }}
-    steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-      - name: The chart names the images and the runbooks of this release
+      - name: Publish and sign
         run: |
-          yq -i '.image.repository = strenv(REGISTRY) + "/operator"
-            | .injection.image.repository = strenv(REGISTRY) + "/sidecar"
-            | .alarms.runbooks = strenv(RUNBOOKS)' helm/redtier/values.yaml
-          sed -i "s|runbook_url: docs/runbooks.md|runbook_url: $RUNBOOKS|" helm/redtier/monitoring/alarms.yaml
+          ./redtier release "$VERSION" --registry "$REGISTRY" --source-url "$SOURCE_URL" --key env://COSIGN_KEY --transparency-log publish sign
         env:
-          RUNBOOKS: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}/docs/runbooks.md
-      - run: |
-          echo "$TOKEN" | helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
-          helm package helm/redtier helm/redtier-sidecar --destination charts
-          for chart in charts/*.tgz; do helm push "$chart" "oci://$REGISTRY/charts"; done
+          COSIGN_KEY: ${{ secrets.COSIGN_KEY }}
+          COSIGN_PASSWORD: ${{ secrets.COSIGN_PASSWORD }}
+      - name: Draft the GitHub release
+        run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See $SOURCE_URL/blob/$GITHUB_REF_NAME/CHANGELOG.md" "$FILES"/*
         env:
-          TOKEN: ${{ secrets.GITHUB_TOKEN }}
-
-  library:
-    needs: [version, checks]
-    runs-on: ubuntu-24.04
-    steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-          server-id: central
-          server-username: MAVEN_CENTRAL_USERNAME
-          server-password: MAVEN_CENTRAL_PASSWORD
-      - run: |
-          ./mvnw -B -ntp versions:set -DnewVersion="$VERSION" -DgenerateBackupPoms=false
-          ./mvnw -B -ntp -Prelease -pl runtime,testkit,spring/starter,spring/starter-test,quarkus/runtime,quarkus/deployment deploy -DskipTests \
-            -Drepository.address="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+      # Maven Central never deletes a version, so the owner confirms this upload in the Central Portal.
+      - name: Upload the libraries
+        run: |
+          curl --fail-with-body --silent --show-error --header "Authorization: Bearer $(printf %s "$TOKEN" | base64 --wrap 0)" \
+            --form "bundle=@$FILES/redtier-maven-$VERSION.zip" 'https://central.sonatype.com/api/v1/publisher/upload?publishingType=USER_MANAGED'
         env:
-          VERSION: ${{ needs.version.outputs.version }}
-          MAVEN_CENTRAL_USERNAME: ${{ secrets.MAVEN_CENTRAL_USERNAME }}
-          MAVEN_CENTRAL_PASSWORD: ${{ secrets.MAVEN_CENTRAL_PASSWORD }}
-          MAVEN_GPG_KEY: ${{ secrets.SIGNING_KEY }}
-          MAVEN_GPG_PASSPHRASE: ${{ secrets.SIGNING_PASSPHRASE }}
+          TOKEN: ${{ secrets.MAVEN_CENTRAL_USERNAME }}:${{ secrets.MAVEN_CENTRAL_PASSWORD }}

@@ -89,7 +89,7 @@ kill_cluster() {
 }
 
 cluster() {
-  local action=${1:-} name=dev named= real= port=0 images=()
+  local action=${1:-} name=dev named= real= family=ipv4 port=0 images=()
   [ $# -eq 0 ] || shift
   case "$action" in
     up | down | status | kubeconfig) ;;
@@ -99,6 +99,7 @@ cluster() {
   while [ $# -gt 0 ]; do
     case "$action $1" in
       *" --real") real=yes && shift && continue ;;
+      "up --ipv6" | "up --dual-stack") family=${1#--} && shift && continue ;;
       *" --name") [ $# -gt 1 ] || usage_error "cluster $action: --name needs a name" ; name=$2 named=yes ;;
       "up --port") [ $# -gt 1 ] || usage_error "cluster up: --port needs a number from 1 to 65535" ; port=$2 ;;
       "up --images") [ $# -gt 1 ] || usage_error "cluster up: --images needs a file" ; images+=(--images "$2") ;;
@@ -115,9 +116,10 @@ cluster() {
   if [[ -z "$named" && "$action" =~ ^(down|kubeconfig)$ && ! -d "$CLUSTER" ]] && real_cluster_exists; then real=yes; fi
   if [ -n "$real" ]; then
     [ -z "$named${images[*]}" ] || usage_error "cluster $action: --name and --images are for embedded clusters; there is only one real cluster"
-    real_cluster "$action" "$port"
+    real_cluster "$action" "$port" "$family"
     return
   fi
+  [ "$family" = ipv4 ] || usage_error "cluster up: only the real cluster supports --$family; add --real"
   case "$action" in
     up) cluster_up "$name" "$port" "${images[@]}" ;;
     down) cluster_down "$name" ;;

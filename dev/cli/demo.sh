@@ -67,6 +67,9 @@ demo() {
   local needs=
   [ -z "$story" ] || needs=$(sed -n 's/^# needs: //p' "$ROOT/dev/demo/stories/$story")
   [[ "$needs" != *" valkey" ]] || ensure_servers valkey-8.0
+  local servers=()
+  [ -z "$story" ] || read -ra servers <<<"$(sed -n 's/^# servers: //p' "$ROOT/dev/demo/stories/$story")"
+  [ ${#servers[@]} -eq 0 ] || ensure_servers "${servers[@]}"
   case "${needs%% *}" in
     cluster)
       ensure_devcluster

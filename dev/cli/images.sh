@@ -1,7 +1,10 @@
 # Container images of operator, sidecar and sample app. Sourced; expects ROOT, STATE, tools.sh and build.sh.
 
 IMAGE_MODULES=(operator sidecar sample-app)
-IMAGE_BASE=docker.io/library/eclipse-temurin:21-jre
+IMAGE_BASE=docker.io/library/eclipse-temurin:25-jre
+
+# image_directory IMAGE: the module that has the image's Dockerfile and jars
+image_directory() { if [ "$1" = sidecar ]; then echo sidecar-image; else echo "$1"; fi; }
 
 images() {
   local tool='' push='' load='' platform='' base=$IMAGE_BASE version revision module
@@ -104,7 +107,7 @@ prepare_jars() {
   IMAGE_JARS=$STATE/images
   rm -rf "$IMAGE_JARS"
   for module in "${IMAGE_MODULES[@]}"; do
-    reason=$(gather_jars "$module" "$IMAGE_JARS/$module" 2>&1) \
+    reason=$(gather_jars "$(image_directory "$module")" "$IMAGE_JARS/$module" 2>&1) \
       || die "images: cannot copy the jars to $IMAGE_JARS: $(tail -n 1 <<<"$reason")"
   done
 }
@@ -113,7 +116,7 @@ prepare_jars() {
 gather_jars() {
   local target=$2/$1/target
   mkdir -p "$target" "$2/dev/demo" && cp -R "$ROOT/LICENSE" "$2/" && cp -R "$ROOT/dev/demo/image" "$2/dev/demo/" && cd "$ROOT/$1/target" \
-    && if [ -d quarkus-app ]; then cp -R quarkus-app "$target/"; else cp -R ./*.jar lib native jvm.options "$target/"; fi
+    && if [ -d quarkus-app ]; then cp -R quarkus-app "$target/"; else cp -R sidecar.jar lib native jvm.options training "$target/"; fi
 }
 
 build_image() {
@@ -134,9 +137,9 @@ build_image() {
 own_platform() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/; s:^:linux/:'; }
 base_for() { "$TOOL" pull -q --platform "$1" "$base" | tail -n 1; }
 
-# build_for MODULE PLATFORM BASE JDK: without PLATFORM for this machine
+# build_for MODULE PLATFORM BASE NATIVE_BASE: without PLATFORM for this machine
 build_for() {
-  local context=$ROOT verb=(build) arguments=(-f "$ROOT/$1/Dockerfile" --build-arg "BASE=$3" --build-arg "VERSION=$version"
+  local context=$ROOT verb=(build) arguments=(-f "$ROOT/$(image_directory "$1")/Dockerfile" --build-arg "BASE=$3" --build-arg "VERSION=$version"
     --build-arg "REVISION=$revision" --label "org.opencontainers.image.base.name=$base")
   if [ -n "$IMAGE_JARS" ]; then
     context=$IMAGE_JARS/$1
@@ -144,6 +147,8 @@ build_for() {
     arguments+=(--build-arg "JDK=$4")
   fi
   [ -z "$2" ] || arguments+=(--platform "$2")
+  [ "$1" != sidecar ] || [ "$TOOL" = docker ] \
+    || arguments+=(--build-arg "NATIVE_BASE=$4" --build-arg "IMAGE_PLATFORM=${2:-$(own_platform)}")
   # Of what BuildKit knows by itself older ones have to be told.
   [ "$TOOL" = docker ] || arguments+=(--build-arg "BUILDPLATFORM=$(own_platform)")
   if [[ "$platform" != *,* ]]; then

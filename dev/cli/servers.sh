@@ -5,12 +5,35 @@
 SERVERS=$TOOLS/servers
 
 # ensure_servers NAME...: what needs one that can't be had does without. The embedded cluster knows those that are there by IMAGES.
+# The name "modules" stands for the module of ensure_module.
 ensure_servers() {
   local name
   for name in "$@"; do
+    if [ "$name" = modules ]; then
+      ensure_module
+      continue
+    fi
     [ -x "$SERVERS/$name/bin/redis-server" ] || fetch_server "$name" || :
   done
   list_images
+}
+
+# is_redis_7 PROGRAM
+is_redis_7() {
+  [[ $("$1" --version 2>/dev/null) == "Redis server v=7.0."* ]]
+}
+
+# Tests that name no server expect Redis 7.0, the oldest supported version. They start the redis-server on PATH, and pods of the
+# embedded cluster start the one in /usr. If either has another version, both get the Redis of Debian 12.
+select_test_redis() {
+  if is_redis_7 redis-server && is_redis_7 "$(PATH=/usr/local/bin:/usr/bin command -v redis-server)"; then
+    return
+  fi
+  if has_server redis-7.0 || fetch_server redis-7.0; then
+    export DEVCLUSTER_REDIS=$SERVERS/redis-7.0 PATH=$SERVERS/redis-7.0/bin:$PATH
+  else
+    say "The tests use $(redis-server --version | cut -d ' ' -f 1-3) instead of 7.0, so tests of version-specific behavior may fail."
+  fi
 }
 
 # A module as the image redis:8 has some, for the test that they are loaded.
@@ -29,11 +52,13 @@ has_server() {
 
 fetch_server() {
   case $1 in
+    redis-7.0) unpack_server "$1" bookworm redis-server redis-tools ;;
     redis-8.0) unpack_server "$1" trixie redis-server redis-tools ;;
     redis-8.8) install_server "$1" ;;
     valkey-8.0) unpack_server "$1" "bookworm bookworm-backports" valkey-server valkey-tools ;;
+    valkey-8.1) unpack_server "$1" trixie valkey-server valkey-tools ;;
     valkey-9.1) unpack_server "$1" sid valkey-server valkey-tools ;;
-    *) die "unknown server '$1'; use redis-8.0, redis-8.8, valkey-8.0 or valkey-9.1" ;;
+    *) die "unknown server '$1'; use redis-7.0, redis-8.0, redis-8.8, valkey-8.0, valkey-8.1 or valkey-9.1" ;;
   esac
 }
 
@@ -103,8 +128,20 @@ IMAGE
 redis-8.8 redis:8.8*
 redis-8.0 redis:8*
 valkey-9.1 valkey/valkey:9*
+valkey-8.1 valkey/valkey:8.1*
 valkey-8.0 valkey/valkey:*
 NAMES
+    # /usr is read-only in the embedded cluster, so this image has its module in another directory than the official one.
+    if has_server valkey-8.0 && [ -f "$SERVERS/modules/redisearch.so" ]; then
+      cat <<IMAGE
+  ,{
+    "image": "valkey/valkey-bundle:*",
+    "binds": [{"hostPath": "valkey-8.0", "path": "/opt/valkey"}, {"hostPath": "modules", "path": "/opt/modules"}],
+    "env": {"PATH": "/opt/valkey/bin:/usr/local/bin:/usr/bin:/bin", "REDTIER_BIND": "\${podIP}", "REDTIER_VALKEY_MODULES": "/opt/modules"},
+    "uid": 999
+  }
+IMAGE
+    fi
     echo "]"
   } >"$SERVERS/images.json"
 }

@@ -2,6 +2,7 @@
 # Sourced by demo.sh; the first untrue step ends the run with a non-zero status.
 # A story with the line "# needs: cluster" gets the embedded Kubernetes alone, one with "# needs: images" what it can start operator and
 # sample app from, one with "# needs: operator" an operator without sample app, and with "valkey" at its end Valkey 8 where it can be had.
+# A line such as "# servers: redis-8.8" names the servers of servers.sh that are fetched first.
 # A story with the line "# any cluster" also runs with --context; see demo-context.sh.
 
 STEPS_DONE=0

@@ -22,13 +22,14 @@ select_classes() {
     if [[ "$name" == *Test ]]; then unit+=("$selector"); else integration+=("$selector"); fi
   done
   local IFS=,
-  CLASS_ARGS=(-pl "${modules[*]}" -am "-Dtest=${unit[*]:-NoneTest}" -Dsurefire.failIfNoSpecifiedTests=false -Djapicmp.skip)
+  CLASS_ARGS=(-pl "${modules[*]}" -am "-Dtest=${unit[*]:-NoneTest}" -Dsurefire.failIfNoSpecifiedTests=false -Djapicmp.skip -Dchaos.tier=full)
   if [ ${#integration[@]} = 0 ]; then
     # Not the phase test: other modules use the library's shaded jar.
     CLASS_GOAL=package
-    CLASS_ARGS+=(-Dquarkus.build.skip)
+    # With chaos.tier=full the operator depends on the sidecar's image, which only integration tests need.
+    CLASS_ARGS+=(-Dquarkus.build.skip '-P!with-sidecar')
   else
     CLASS_GOAL=verify
-    CLASS_ARGS+=("-Dit.test=${integration[*]}" -Dfailsafe.failIfNoSpecifiedTests=false -Dchaos.tier=full -Dit.forks=2)
+    CLASS_ARGS+=("-Dit.test=${integration[*]}" -Dfailsafe.failIfNoSpecifiedTests=false -Dit.forks=2)
   fi
 }

@@ -188,7 +188,7 @@ runs() {
 }
 
 # unpack_packages [--with-dependencies] NAME SUITES PACKAGE...: puts Debian packages into a folder of $TOOLS. Unpacked, not installed:
-# it takes no root, and no service comes with them.
+# it takes no root, and no service comes with them. PACKAGE_ARCHITECTURE selects another architecture than this machine's.
 unpack_packages() {
   local keyring=/usr/share/keyrings/debian-archive-keyring.gpg get=(download) suite status=0
   if [ "$1" = --with-dependencies ]; then
@@ -207,6 +207,7 @@ unpack_packages() {
   : >"$work/status"
   local apt=(apt-get -qq -o "Dir::Etc::SourceList=$work/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$work/lists"
     -o "Dir::Cache=$work/cache" -o "Dir::State::status=$work/status" -o Debug::NoLocking=1 -o APT::Sandbox::User=)
+  [ -z "${PACKAGE_ARCHITECTURE:-}" ] || apt+=(-o "APT::Architecture=$PACKAGE_ARCHITECTURE" -o "APT::Architectures=$PACKAGE_ARCHITECTURE")
   if (cd "$work" && "${apt[@]}" update && "${apt[@]}" "${get[@]}" "$@" \
     && for package in $(find . -name '*.deb'); do dpkg-deb -x "$package" root || exit 1; done) >"$work/log" 2>&1; then
     mv "$work/root" "$dir"

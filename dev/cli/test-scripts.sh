@@ -1,0 +1,26 @@
+# shellcheck shell=bash
+# The checks of charts, Dockerfiles and shell scripts. They need no build, so they run while Maven does. Sourced; expects ROOT and tools.sh.
+
+SCRIPT_CHECKS=''
+
+check_scripts() {
+  cd "$ROOT" && helm/check && dev/demo/image/check && dev/demo/check-tests && dev/release/check && dev/cli/check
+}
+
+start_script_checks() {
+  ensure_tools
+  ensure_programs shellcheck:shellcheck
+  SCRIPT_CHECKS_LOG=$(mktemp)
+  check_scripts >"$SCRIPT_CHECKS_LOG" 2>&1 &
+  SCRIPT_CHECKS=$!
+}
+
+# Prints the output of the checks, if they were started, and fails if they did.
+await_script_checks() {
+  local status=0
+  [ -n "$SCRIPT_CHECKS" ] || return 0
+  wait "$SCRIPT_CHECKS" || status=$?
+  cat "$SCRIPT_CHECKS_LOG"
+  rm -f "$SCRIPT_CHECKS_LOG"
+  return "$status"
+}
