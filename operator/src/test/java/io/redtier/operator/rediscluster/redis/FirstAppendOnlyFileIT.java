@@ -54,6 +54,9 @@ class FirstAppendOnlyFileIT {
             pods.stop("shop-0");
         }
         try (LocalPods pods = start(PersistenceMode.Snapshot)) {
+            // The script could start another snapshot between the copy and the first append-only file.
+            connect(pods, "shop-0").close();
+            pods.killBackgroundScripts("shop-0");
             copySlowly(pods);
 
             pods.stop("shop-0");

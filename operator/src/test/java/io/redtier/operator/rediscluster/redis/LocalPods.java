@@ -262,6 +262,14 @@ public final class LocalPods implements AutoCloseable {
         }
     }
 
+    /** Kills the shells that the start script has left running beside Redis. */
+    void killBackgroundScripts(String name) {
+        Process redis = pods.get(name).process();
+        redis.children()
+                .filter(child -> !child.info().command().equals(redis.info().command()))
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+
     /** Ends the pod in good order. */
     void stop(String name) {
         Process process = pods.get(name).process();
