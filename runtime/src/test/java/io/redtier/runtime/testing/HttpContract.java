@@ -141,7 +141,9 @@ public final class HttpContract implements AutoCloseable {
 
     private HttpResponse<String> get(int port, String route) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + port + "/contract/" + route);
-        return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        HttpRequest request =
+                HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(60)).build();
+        return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     @Override

@@ -32,6 +32,11 @@ public class RedtierWebFluxAutoConfiguration {
     }
 
     @Bean
+    EventLoopDispatch redtierEventLoopDispatch() {
+        return new EventLoopDispatch();
+    }
+
+    @Bean
     RefusalHandler redtierRefusalHandler() {
         return new RefusalHandler();
     }
