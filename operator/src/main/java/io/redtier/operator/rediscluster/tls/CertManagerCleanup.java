@@ -50,10 +50,14 @@ final class CertManagerCleanup {
     private final Slot<Boolean> clean;
 
     private final Slot<Instant> retryAt;
+    private final Slot<PodUse> podUse;
+
+    private record PodUse(boolean used, Instant validUntil) {}
 
     CertManagerCleanup(ClusterMemory memory, ReferencedSecrets secrets, Clock clock) {
         this.clean = memory.slot();
         this.retryAt = memory.slot();
+        this.podUse = memory.slot();
         this.secrets = secrets;
         this.clock = clock;
     }
@@ -77,7 +81,8 @@ final class CertManagerCleanup {
             if (requested) {
                 Secret secret = secrets.get(cluster, CertificateRequest.name(cluster));
                 if (secret != null && CertificateRequest.made(secret)) {
-                    setOwner(cluster, secret, !UseConsent.isGiven(secret), client);
+                    boolean used = UseConsent.isGiven(secret) || wasRecentlyUsedByPod(uid, secret, client);
+                    setOwner(cluster, secret, !used, client);
                 }
             } else if (hadCertificates && !clean.getOrDefault(uid, false)) {
                 if (deleteUnlessUsed(cluster, client)) {
@@ -145,8 +150,22 @@ final class CertManagerCleanup {
                         && tls.getSecretRef() != null
                         && tls.getSecretRef().getName().equals(name))
                 || UseConsent.isGiven(secret)
-                || client.pods().inNamespace(secret.getMetadata().getNamespace()).list().getItems().stream()
-                        .anyMatch(pod -> SecretUse.isUsedBy(pod, name));
+                || isUsedByPod(secret, client);
+    }
+
+    /** Lists the pods of the namespace at most once a minute. */
+    private boolean wasRecentlyUsedByPod(String uid, Secret secret, KubernetesClient client) {
+        PodUse use = podUse.getOrDefault(uid, new PodUse(false, Instant.MIN));
+        if (clock.instant().isAfter(use.validUntil())) {
+            use = new PodUse(isUsedByPod(secret, client), clock.instant().plus(RETRY));
+            podUse.put(uid, use);
+        }
+        return use.used();
+    }
+
+    private static boolean isUsedByPod(Secret secret, KubernetesClient client) {
+        return client.pods().inNamespace(secret.getMetadata().getNamespace()).list().getItems().stream()
+                .anyMatch(pod -> SecretUse.isUsedBy(pod, secret.getMetadata().getName()));
     }
 
     private static Resource<Secret> issuedSecret(RedisCluster cluster, KubernetesClient client) {

@@ -133,6 +133,8 @@ class CertManagerCleanupMockTest {
         client.resource("apiVersion: v1\nkind: Pod\nmetadata: {name: app, namespace: " + namespace + "}\nspec: {"
                         + pod.replace("%s", NAME) + "}")
                 .create();
+        reconcile(REQUESTED);
+        assertKept();
         reconcile("enabled: true");
         assertKept();
 
