@@ -59,8 +59,7 @@ public class CertificateRenewal {
 
     private void renew(CertificateStore store) {
         try {
-            KeyedCertificate certificate = store.synchronize(clock.instant()).server();
-            server.present(certificate.certificate(), certificate.key());
+            synchronizeAndPresent(store);
             problem = "";
         } catch (RuntimeException e) {
             boolean conflict = e instanceof KubernetesClientException failure
@@ -79,6 +78,18 @@ public class CertificateRenewal {
                                 + " %s: %s. Will retry; if access is denied, restore the Role and the ClusterRole %s",
                         CertificateStore.SECRET, CertificateStore.NAME, e.getMessage(), CertificateStore.SECRET);
             }
+        }
+    }
+
+    /** A pod that cannot publish a new CA still serves with the certificate that API servers trust. */
+    private void synchronizeAndPresent(CertificateStore store) {
+        try {
+            store.synchronize(clock.instant());
+        } finally {
+            store.presented().ifPresent(presented -> {
+                KeyedCertificate certificate = presented.server();
+                server.present(certificate.certificate(), certificate.key());
+            });
         }
     }
 

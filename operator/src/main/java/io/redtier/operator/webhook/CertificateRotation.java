@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The certificates of the webhook, as their Secret holds them. A renewal takes three steps, so that no call fails: API
@@ -44,6 +45,22 @@ record CertificateRotation(StandaloneCertificate current, Optional<StandaloneCer
         boolean renewing = now.isBefore(stored.get().issuedAt().plus(DISTRUST_AFTER));
         return new CertificateRotation(
                 stored.get(), read(data, PREVIOUS).filter(found -> renewing && found.isUsableFor(host, now)));
+    }
+
+    /**
+     * Starts a renewal again if its certificate is due to be presented, but API servers still trust only the previous one.
+     *
+     * @param trusted whether the webhook configuration has the CA of a certificate
+     */
+    static Optional<CertificateRotation> restartIfStalled(
+            Map<String, String> data, Predicate<StandaloneCertificate> trusted, String host, Instant now) {
+        return read(data, "")
+                .filter(stored -> !trusted.test(stored) && stored.isUsableFor(host, now))
+                .filter(stored -> !now.isBefore(stored.issuedAt().plus(PRESENT_AFTER)))
+                .flatMap(stalled -> read(data, PREVIOUS))
+                .filter(previous -> trusted.test(previous) && previous.isUsableFor(host, now))
+                .map(previous ->
+                        new CertificateRotation(StandaloneCertificate.issue(host, now), Optional.of(previous)));
     }
 
     /** Returns the certificate that pods present. */

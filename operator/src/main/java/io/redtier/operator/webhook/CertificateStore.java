@@ -11,10 +11,12 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookC
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redtier.operator.SecretData;
 import io.redtier.operator.rediscluster.tls.StandaloneCertificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 
 /**
@@ -63,8 +65,10 @@ final class CertificateStore {
             return presented.get();
         }
         Secret secret = found == null ? createSecret() : found;
-        CertificateRotation rotation =
-                CertificateRotation.next(secret.getData(), presented, NAME + "." + namespace + ".svc", now);
+        String host = NAME + "." + namespace + ".svc";
+        Predicate<StandaloneCertificate> trusted = certificate -> injects && trusts(configuration, certificate);
+        CertificateRotation rotation = CertificateRotation.restartIfStalled(secret.getData(), trusted, host, now)
+                .orElseGet(() -> CertificateRotation.next(secret.getData(), presented, host, now));
         if (!rotation.data().equals(secret.getData())) {
             ArrayNode patch = JsonNodeFactory.instance.arrayNode();
             ObjectNode data = add(patch, "/data").putObject("value");
@@ -74,11 +78,25 @@ final class CertificateStore {
                     "Updated the webhook certificate in Secret %s; it expires at %s",
                     SECRET, rotation.current().notAfter());
         }
+        if (trusted.test(rotation.presented(now))) {
+            presented = Optional.of(rotation.presented(now));
+        }
         if (injects) {
             inject(configuration, rotation.caBundle());
         }
         presented = Optional.of(rotation.presented(now));
         return presented.get();
+    }
+
+    /** Returns the certificate to present after {@link #synchronize} has failed, if API servers have trusted one. */
+    Optional<StandaloneCertificate> presented() {
+        return presented;
+    }
+
+    private static boolean trusts(MutatingWebhookConfiguration configuration, StandaloneCertificate certificate) {
+        return configuration.getWebhooks().stream()
+                .map(webhook -> webhook.getClientConfig().getCaBundle())
+                .allMatch(bundle -> bundle != null && SecretData.decode(bundle).contains(certificate.ca()));
     }
 
     /** Recreates a deleted Secret by server-side apply, because RBAC can restrict only that kind of creation to a name. */

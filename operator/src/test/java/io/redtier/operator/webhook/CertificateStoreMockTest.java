@@ -135,6 +135,22 @@ class CertificateStoreMockTest {
     }
 
     @Test
+    void aRenewalWaitsUntilItsCaIsInTheConfiguration() {
+        StandaloneCertificate first = one.synchronize(START);
+        MutatingWebhookConfiguration unpatched = configuration().get();
+        unpatched.getMetadata().setResourceVersion(null);
+        Instant due = first.notAfter().minus(CertificateRotation.RENEW_BEFORE).plusSeconds(1);
+        one.synchronize(due);
+        client.resource(unpatched).update();
+        Instant later = due.plus(Duration.ofHours(1));
+
+        assertThat(other.synchronize(later)).isEqualTo(first);
+        StandaloneCertificate second = one.synchronize(later.plus(Duration.ofMinutes(2)));
+
+        assertThat(bundles()).containsOnly(second.ca() + first.ca());
+    }
+
+    @Test
     void aDeletedSecretIsReplacedWhileThePresentedCertificateStaysTrusted() {
         StandaloneCertificate first = one.synchronize(START);
         secret().delete();
