@@ -81,7 +81,7 @@ injection:
     #   Operator: the operator creates and renews it, and may patch its own webhook configuration for that purpose.
     #   Helm: the chart generates one for ten years. Tools that render the chart without cluster access, such as
     #     Argo CD, would generate a new one each time.
-    # Default: Operator; but Helm with watchNamespaces, and while a certificate from the chart exists.
+    # Default: the source of the existing certificate; otherwise Helm with watchNamespaces, and Operator without.
     # Pods may start without a sidecar during an upgrade that changes the certificate's source. To change from Operator
     # to another source, Helm 4 needs --force-conflicts.
     managedBy: ""

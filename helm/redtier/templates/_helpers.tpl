@@ -6,13 +6,14 @@
 {{- .Values.injection.certificate.secretName | default (printf "%s-webhook" (include "redtier.name" .)) }}
 {{- end }}
 
-{{/* Who provides the webhook's certificate: User, Helm or Operator; empty without a webhook. A certificate that the chart has
-     generated stays, so that old and new pods are both trusted during an upgrade. With watchNamespaces, the operator gets no
+{{/* Who provides the webhook's certificate: User, Helm or Operator; empty without a webhook. An existing certificate
+     stays, so that old and new pods are both trusted during an upgrade. A new installation with watchNamespaces gets no
      cluster-wide permission unless the values ask for it. */}}
 {{- define "redtier.certificateManager" -}}
 {{- if .Values.injection.enabled }}
 {{- if .Values.injection.certificate.secretName }}User
 {{- else if .Values.injection.certificate.managedBy }}{{ .Values.injection.certificate.managedBy }}
+{{- else if and .Values.watchNamespaces (lookup "v1" "Secret" .Release.Namespace (printf "%s-certificate" (include "redtier.name" .))) }}Operator
 {{- else if or .Values.watchNamespaces (lookup "v1" "Secret" .Release.Namespace (include "redtier.webhookSecret" .)) }}Helm
 {{- else }}Operator
 {{- end }}
