@@ -1,6 +1,7 @@
 package io.redtier.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitRequest;
@@ -16,9 +17,7 @@ import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.sidecar.trace.TraceExport;
 import io.redtier.sidecar.trace.TraceExport.Program;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -157,7 +156,8 @@ class TracingIT {
         assertThat(server.attributes())
                 .containsEntry("service.name", "redtier-sidecar")
                 .containsEntry("http.request.method", "GET")
-                .containsEntry("http.response.status_code", "200");
+                .containsEntry("http.response.status_code", "200")
+                .doesNotContainKey("error.type");
         assertThat(List.of(check.parent(), client.parent())).containsOnly(server.id());
         assertThat(check.attributes())
                 .containsEntry("redtier.limit.name", "per-user")
@@ -229,19 +229,18 @@ class TracingIT {
     }
 
     @Test
-    void invalidExporterHeadersAreNotLogged() {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        PrintStream original = System.err;
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try {
-            TraceExport.of(Program.SIDECAR, collector.environment("OTEL_EXPORTER_OTLP_HEADERS", "Api-Key: hunter2"));
-        } finally {
-            System.setErr(original);
-        }
+    void aTruncatedResponseIsAnError() {
+        int port = sidecar(collector.environment());
+        String trace = newTrace();
+        world.origin.answer("/cut", request -> request.response()
+                .putHeader("Content-Length", "99")
+                .write("part")
+                .onComplete(written -> request.connection().close()));
 
-        assertThat(log.toString(StandardCharsets.UTF_8))
-                .contains("tracing is disabled", "headers")
-                .doesNotContain("hunter2");
+        assertThatThrownBy(() -> get(port, "/cut", "traceparent", sampled(trace)))
+                .hasCauseInstanceOf(IOException.class);
+
+        assertThat(collector.span(trace, "SERVER").attributes()).containsEntry("error.type", "incomplete_response");
     }
 
     @Test

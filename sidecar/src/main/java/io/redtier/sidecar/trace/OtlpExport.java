@@ -35,7 +35,10 @@ final class OtlpExport implements TraceExport {
                     AutoConfiguredOpenTelemetrySdk.builder()
                             .disableShutdownHook()
                             .addPropertiesSupplier(settings::properties)
-                            .addPropertiesCustomizer(given -> TraceSettings.FIXED)
+                            .addPropertiesCustomizer(given -> {
+                                ExportValidation.check(given);
+                                return TraceSettings.FIXED;
+                            })
                             .addResourceCustomizer((resource, given) -> named(resource, program))
                             .build()
                             .getOpenTelemetrySdk());

@@ -163,6 +163,9 @@ final class SampledRequests implements RequestSpans {
         } else {
             HttpAttributes.ofStatus(spans.server, response.getStatusCode(), 500);
             HttpAttributes.ofCache(spans.server, response.headers().getAll("Cache-Status"));
+            if (!response.ended()) {
+                HttpAttributes.ofError(spans.server, "incomplete_response");
+            }
         }
     }
 
