@@ -63,7 +63,8 @@ check_arm64() {
   offline podman run --rm --replace --name redtier-release-arm64 --read-only --cap-drop all --env REDTIER_APP_PORT=8081 \
     --volume "$TOOLS/qemu/usr/bin/qemu-aarch64:/qemu:ro" --entrypoint /qemu "$image" "/usr/bin/${command[0]}" "${command[@]:1}" >sidecar.log 2>&1 9>&- &
   local answered=yes
-  until_true 240 greets || answered=
+  # The emulated JVM needs about two minutes of a whole CPU to start.
+  until_true 900 greets || answered=
   podman rm --force --time 0 redtier-release-arm64 >/dev/null 2>&1 || :
   [ -n "$answered" ] || untrue "the sidecar does not answer: $(tail -n 20 sidecar.log)"
   expect "the response after $TOOK_MS ms" "$(cat response)" "hello from the app"
