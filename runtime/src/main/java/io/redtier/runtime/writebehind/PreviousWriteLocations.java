@@ -27,7 +27,7 @@ public final class PreviousWriteLocations {
     private static final long CHECK_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Map<String, List<Place>> places = new ConcurrentHashMap<>();
-    private ActivePolicy last;
+    private volatile ActivePolicy last;
 
     private static final class Place {
         private final CacheEntry policy;
@@ -44,7 +44,7 @@ public final class PreviousWriteLocations {
 
     /** To be called with each new policy document. */
     public synchronized void follow(ActivePolicy active) {
-        if (last != null && last.document().generation() >= active.document().generation()) {
+        if (!isNew(active)) {
             return;
         }
         if (last != null) {
@@ -64,8 +64,18 @@ public final class PreviousWriteLocations {
         last = active;
     }
 
+    private boolean isNew(ActivePolicy active) {
+        return active.document() != null
+                && (last == null
+                        || last.document().generation() < active.document().generation());
+    }
+
     /** Locations of a cache, the oldest first. */
     List<Site> sites(String cache, ActivePolicy active) {
+        if (isNew(active)) {
+            // A document takes effect before its listeners are called.
+            follow(active);
+        }
         List<Place> known = places.get(cache);
         if (known == null) {
             return List.of();
@@ -76,11 +86,21 @@ public final class PreviousWriteLocations {
             if (!isPresent(site, active) && !isOver(place, site, active)) {
                 sites.add(site);
             } else {
-                known.remove(place);
-                places.computeIfPresent(cache, (name, left) -> left.isEmpty() ? null : left);
+                forget(cache, place, active);
             }
         }
         return sites;
+    }
+
+    /** Ignores a caller with an outdated document, for which a previous location is still the current one. */
+    private synchronized void forget(String cache, Place place, ActivePolicy active) {
+        if (active.document() != null
+                && active.document().generation() >= last.document().generation()) {
+            places.computeIfPresent(cache, (name, known) -> {
+                known.remove(place);
+                return known.isEmpty() ? null : known;
+            });
+        }
     }
 
     /** Whether it is the current location, since only the address has changed or the policy was changed back. */
