@@ -83,8 +83,19 @@ class WebFluxConnectionsIT {
                 .responseTimeout(TIMEOUT)
                 .build();
 
-        client.get().uri("/now").exchange().expectStatus().isOk();
-        client.get().uri("/contract/private").exchange().expectStatus().isUnauthorized();
+        assertThat(status(client, "/now")).isEqualTo(200);
+        assertThat(status(client, "/contract/private")).isEqualTo(401);
+    }
+
+    /** The assertions of {@code expectStatus} are not binary compatible between Spring 6 and 7. */
+    private static int status(WebTestClient client, String path) {
+        return client.get()
+                .uri(path)
+                .exchange()
+                .expectBody()
+                .returnResult()
+                .getStatus()
+                .value();
     }
 
     private static String request(String path) {
