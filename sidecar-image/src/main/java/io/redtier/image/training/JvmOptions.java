@@ -3,7 +3,7 @@ package io.redtier.image.training;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The JVM options that depend on the Java version. An older JVM does not start with them. Pure. */
+/** The JVM options that depend on the Java version. An older JVM rejects some of them. Pure. */
 final class JvmOptions {
     private static final int FIRST_WITH_AOT_CACHE = 25;
 
@@ -23,7 +23,19 @@ final class JvmOptions {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseCompactObjectHeaders",
+                // Less inlining more than halves the JIT compiler's work under the first load, and saves memory.
+                "-XX:InlineSmallCode=1000",
+                "-XX:FreqInlineSize=150",
+                // At five times the default thresholds, code that runs only during the start stays interpreted.
+                "-XX:Tier3InvocationThreshold=1000",
+                "-XX:Tier3MinInvocationThreshold=500",
+                "-XX:Tier3CompileThreshold=10000",
+                // Sampled buffers have other classes, which the compiled code would also have to handle.
+                "-Dio.netty.leakDetection.level=disabled",
                 "-XX:+UnlockDiagnosticVMOptions",
+                // Method profiles from the mixed training load yield slower code than profiles of the real load.
+                "-XX:-AOTRecordTraining",
+                "-XX:-AOTReplayTraining",
                 // Cached machine code can crash the JVM on another CPU model than the one that built the image.
                 "-XX:-AOTAdapterCaching");
     }
