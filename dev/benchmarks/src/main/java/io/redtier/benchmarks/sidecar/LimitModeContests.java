@@ -32,9 +32,6 @@ final class LimitModeContests {
     private static final Duration LEAD_IN = Duration.ofSeconds(1);
 
     private static final Duration CONTEST_WARM_UP = Duration.ofSeconds(15);
-    private static final Duration WARM_UP_PASS = Duration.ofSeconds(3);
-    /** The share of a core below which the JIT compilers count as idle. */
-    private static final double IDLE_CORES = 0.05;
 
     private final Report report;
     private final RedisProcess redis;
@@ -82,10 +79,10 @@ final class LimitModeContests {
                 proxies.forEach(proxy -> all.add(proxy.requests(comparison.path(), subject)));
             }
             long start = System.nanoTime();
-            warmUp(proxies, all, warmUp);
+            JitWarmUp.run(pids(proxies), all, warmUp);
             report.say(
                     "warmed up for %.0f s, in which the sidecars' JIT compilers used %.0f s of CPU time",
-                    (System.nanoTime() - start) / 1e9, compilerMicros(proxies) / 1e6);
+                    (System.nanoTime() - start) / 1e9, JitWarmUp.compilerMicros(pids(proxies)) / 1e6);
             populations.forEach((subjects, subject) ->
                     compare(subjects + "-" + comparison.name(), comparison, subject, exact, reserved));
         }
@@ -97,21 +94,8 @@ final class LimitModeContests {
         return new Proxy(mode, servers.sidecar(name, app, SidecarPolicies.document(redis, Map.of(mode, limit))), app);
     }
 
-    /** Sends each kind of request in turn, until the JIT compilers of the sidecars are nearly idle. */
-    private static void warmUp(List<Proxy> sidecars, List<Operation> operations, Duration longest) {
-        long start = System.nanoTime();
-        double cores;
-        do {
-            long before = compilerMicros(sidecars);
-            operations.forEach(one -> Load.run(one, THREADS, WARM_UP_PASS.dividedBy(operations.size())));
-            cores = (compilerMicros(sidecars) - before) * 1e3 / WARM_UP_PASS.toNanos();
-        } while (cores > IDLE_CORES && System.nanoTime() - start < longest.toNanos());
-    }
-
-    private static long compilerMicros(List<Proxy> sidecars) {
-        return sidecars.stream()
-                .mapToLong(one -> CpuTimes.ofThreads(one.pids.proxy(), CpuTimes.COMPILERS))
-                .sum();
+    private static List<Long> pids(List<Proxy> proxies) {
+        return proxies.stream().map(one -> one.pids.proxy()).toList();
     }
 
     private void compare(String name, Comparison comparison, IntSupplier subject, Proxy exact, Proxy reserving) {
@@ -124,8 +108,8 @@ final class LimitModeContests {
         turns.put(RESERVED, reserving.turns(reserved, LEAD_IN));
         turns.forEach((contestant, metered) -> contest.with(contestant, metered.operation(), metered));
         // Sustained load of one kind takes branches that the mixed load did not take.
-        warmUp(
-                List.of(peer, exact, reserving),
+        JitWarmUp.run(
+                pids(List.of(peer, exact, reserving)),
                 turns.values().stream().map(MeteredTurns::operation).toList(),
                 CONTEST_WARM_UP);
         report.raw(contest.run(effort));

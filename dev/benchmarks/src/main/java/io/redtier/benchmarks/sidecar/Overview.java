@@ -19,11 +19,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Measures the start, tracing, exact limits and the latency in three minutes. Warming up takes most of the time, so the
- * sidecars warm up together, and one contest with 10,000 subjects yields all ratios of throughput. Must be closed.
+ * Measures the start, tracing, exact limits and the latency. Warming up takes most of the time, so one contest with
+ * 10,000 subjects yields all ratios of throughput. Must be closed.
  */
 final class Overview implements AutoCloseable {
     private static final int THREADS = 32;
@@ -32,10 +31,8 @@ final class Overview implements AutoCloseable {
     private static final double OF_BASELINE = 0.97;
     private static final String PATH = "/limited/";
     private static final String BARE = "sidecar without policies";
-    private static final Duration WARM_UP = Duration.ofSeconds(54);
-    private static final Effort THROUGHPUT = new Effort(Duration.ofMillis(250), 16, Duration.ofMillis(500));
-    private static final Duration CACHE_WARM_UP = Duration.ofSeconds(18);
-    private static final Effort CACHED = new Effort(Duration.ofMillis(200), 7, Duration.ofMillis(400));
+    private static final Effort THROUGHPUT = new Effort(Duration.ofMillis(250), 31, Duration.ofMillis(300));
+    private static final Effort CACHED = new Effort(Duration.ofMillis(200), 15, Duration.ofMillis(300));
     private static final Effort LATENCY = new Effort(Duration.ofSeconds(2), 3, Duration.ofSeconds(1));
 
     private final Report report;
@@ -100,29 +97,19 @@ final class Overview implements AutoCloseable {
     /** Runs last, because cached responses change the memory and the compiled code of a sidecar. */
     private void compareCached(Server sidecar, Server former) {
         Map<String, Contest> contests = new LinkedHashMap<>();
-        List<Operation> all = new ArrayList<>();
         for (String path : List.of("/cached/", "/near/")) {
             Operation ours = open(sidecar, path);
             Operation theirs = open(former, path);
-            all.addAll(List.of(ours, theirs));
+            JitWarmUp.run(sidecar, ours);
+            JitWarmUp.run(former, theirs);
             contests.put(
                     path.equals("/near/") ? "sidecar-near-cached-baseline" : "sidecar-cached-baseline",
                     new Contest("limited and " + path, THREADS).with(OFF, ours).with(BASELINE, theirs));
         }
-        warmUp(all, CACHE_WARM_UP);
         contests.forEach((row, contest) -> {
             report.raw(contest.run(CACHED));
             report.add(row, contest, OFF, BASELINE, OF_BASELINE);
         });
-    }
-
-    /** All JIT compilers work for the whole time if every sidecar keeps getting requests. */
-    private static void warmUp(List<Operation> all, Duration time) {
-        Load.run(
-                random ->
-                        all.get(ThreadLocalRandom.current().nextInt(all.size())).run(random),
-                THREADS,
-                time);
     }
 
     private Contest compare(Map<String, Server> sidecars) {
@@ -131,10 +118,10 @@ final class Overview implements AutoCloseable {
         sidecars.forEach((name, sidecar) -> {
             MeteredTurns.Pids pids = new MeteredTurns.Pids(sidecar.pid(), redis.pid(), app.pid());
             MeteredTurns metered = new MeteredTurns(requests(sidecar), THREADS, Duration.ZERO, pids);
+            JitWarmUp.run(sidecar, metered.operation());
             turns.put(name, metered);
             contest.with(name, metered.operation(), metered);
         });
-        warmUp(turns.values().stream().map(MeteredTurns::operation).toList(), WARM_UP);
         report.raw(contest.run(THROUGHPUT));
         report.say("%s", MeteredTurns.HEADING);
         turns.forEach((name, metered) -> report.say("%s", metered.describe(name)));

@@ -3,7 +3,6 @@ package io.redtier.benchmarks.sidecar;
 import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
-import io.redtier.benchmarks.Load;
 import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
@@ -172,15 +171,15 @@ public final class SidecarBenchmark implements Callable<Integer> {
         // Programs on a JVM are compiled while they run; a contest warms up until that is done in this process
         // alone.
         if (bare != null) {
-            warmUp(bare, "/limited/", effort);
+            warmUp(bare, "/limited/");
         }
         for (String path : List.of("/limited/", "/cached/", "/near/")) {
-            warmUp(sidecar, path, effort);
+            warmUp(sidecar, path);
             if (former != null) {
-                warmUp(former, path, effort);
+                warmUp(former, path);
             }
         }
-        warmUp(unlimited, Servers.UNLIMITED, effort);
+        warmUp(unlimited, Servers.UNLIMITED);
         Contest limited = contest("limited", "/limited/", effort, app, bare, sidecar, other, former);
         throughput(report, "sidecar-limited", limited, other != null, OF_NGINX);
         Contest cached = contest("limited and cached", "/cached/", effort, app, bare, sidecar, other, former);
@@ -204,9 +203,9 @@ public final class SidecarBenchmark implements Callable<Integer> {
         memory(report, "sidecar-memory-distinct-keys", distinct, sidecar);
     }
 
-    private static void warmUp(Server server, String path, Effort effort) throws IOException {
+    private static void warmUp(Server server, String path) throws IOException {
         try (HttpConnections connections = new HttpConnections(server.port(), path, PATHS)) {
-            Load.run(connections, THREADS, effort.warmUp().multipliedBy(3));
+            JitWarmUp.run(server, connections);
         }
     }
 

@@ -3,7 +3,6 @@ package io.redtier.benchmarks.sidecar;
 import io.redtier.benchmarks.Contest;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
-import io.redtier.benchmarks.Load;
 import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
@@ -61,7 +60,7 @@ record TracingContests(Report report, Servers servers, Server app, RedisProcess 
                 HttpConnections connections = new HttpConnections(sidecar.port(), "/limited/", PATHS);
                 opened.add(connections);
                 // A contest warms up only until this process has compiled its code, and a sidecar takes longer.
-                Load.run(connections, THREADS, effort.warmUp().multipliedBy(3));
+                JitWarmUp.run(sidecar, connections);
                 contest.with(name, connections);
             });
             return contest.run(new Effort(effort.slice(), effort.rounds() * 2, effort.slice()));
