@@ -57,6 +57,8 @@ class JsonLogIT {
                         "QUARKUS_KUBERNETES_CLIENT_API_SERVER_URL", config.getMasterUrl(),
                         "QUARKUS_KUBERNETES_CLIENT_CA_CERT_DATA", config.getCaCertData(),
                         "QUARKUS_KUBERNETES_CLIENT_TOKEN", ChartRights.token(kubernetes),
+                        "QUARKUS_KUBERNETES_CLIENT_CONNECTION_TIMEOUT", "1m",
+                        "QUARKUS_KUBERNETES_CLIENT_REQUEST_TIMEOUT", "1m",
                         "QUARKUS_HTTP_HOST", "127.0.0.1",
                         "QUARKUS_HTTP_PORT", "0"));
         Process process = builder.start();

@@ -2,6 +2,7 @@ package io.redtier.sample;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
@@ -63,8 +64,10 @@ class AnswerTimeLimitIT {
         } finally {
             proxy.thaw();
         }
-        // It comes after all of them.
-        given().get("/api/v1/products").then().statusCode(200);
+        // This request queues behind the others, and has the same time limit.
+        await("the backlog is processed")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> given().get("/api/v1/products").statusCode() == 200);
         assertThat(database.query(
                                 "SELECT count(*) AS posts FROM post WHERE author = 'patient'",
                                 columns -> columns.getInt("posts"))

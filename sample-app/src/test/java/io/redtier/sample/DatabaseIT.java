@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +62,10 @@ class DatabaseIT {
     }
 
     private static Connection connect(String url) throws SQLException {
-        return DriverManager.getConnection(url, "postgres", "postgres");
+        Properties settings = new Properties();
+        // The driver waits only 5 s for the reply to its TLS request, which is too short on a busy machine.
+        settings.putAll(Map.of("user", "postgres", "password", "postgres", "sslmode", "disable"));
+        return DriverManager.getConnection(url, settings);
     }
 
     @Test

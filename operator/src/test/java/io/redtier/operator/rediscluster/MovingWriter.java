@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
@@ -30,7 +33,7 @@ final class MovingWriter implements AutoCloseable {
 
     private final ClusterUnderTest shop;
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
-    private final AtomicInteger errors = new AtomicInteger();
+    private final List<String> errors = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Thread thread = new Thread(this::write, "moving-writer");
     private final String prefix;
@@ -53,6 +56,7 @@ final class MovingWriter implements AutoCloseable {
         for (int i = 0; !closed.get(); i++) {
             String key = prefix + i;
             boolean done = false;
+            List<String> failures = new ArrayList<>();
             for (int attempt = 0; attempt < TRIES && !done; attempt++) {
                 try {
                     client = client == null ? connect() : client;
@@ -62,6 +66,7 @@ final class MovingWriter implements AutoCloseable {
                     }
                     done = true;
                 } catch (JedisException e) {
+                    failures.add(Instant.now() + " " + e);
                     if (client != null) {
                         client.close();
                         client = null;
@@ -72,7 +77,7 @@ final class MovingWriter implements AutoCloseable {
                 }
             }
             if (!done) {
-                errors.incrementAndGet();
+                errors.add(key + ": " + failures);
             }
             LockSupport.parkNanos(PACE.toNanos());
         }
@@ -106,7 +111,7 @@ final class MovingWriter implements AutoCloseable {
 
     void assertNothingLostAndNoErrors() {
         close();
-        assertThat(errors).as("writes that failed three times").hasValue(0);
+        assertThat(errors).as("writes that failed three times").isEmpty();
         assertNothingLost();
     }
 
