@@ -10,7 +10,7 @@ public interface Workers extends AutoCloseable {
     /**
      * Takes no further jobs and waits for those that are being done. What is not done then is interrupted, and so
      * is a job that stays silent for {@code visibilityTimeout}. If the handler ends within three seconds more, the job
-     * is given back: it is handed out again at once, and this attempt does not count for {@code maxAttempts}. Else it is
+     * is given back: it is redelivered immediately, and this attempt does not count for {@code maxAttempts}. Else it is
      * handed out again after {@code visibilityTimeout}.
      *
      * @param patience how long to wait

@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.internal.PlatformDependent;
 import io.redtier.runtime.Health;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.thread.Sleep;
 import io.redtier.sidecar.check.ActiveRoutes;
 import io.redtier.sidecar.check.CallStatistics;
 import io.redtier.sidecar.check.CheckBudget;
@@ -149,11 +150,7 @@ public final class RateLimitService implements AutoCloseable {
         ending = true;
         inFlight.drainConnections();
         Duration delay = config.shutdownDelay().compareTo(config.drain()) < 0 ? config.shutdownDelay() : config.drain();
-        try {
-            Thread.sleep(delay.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Sleep.forMillis(delay.toMillis());
         inFlight.awaitNone(config.drain().minus(delay));
         EventLoops.await(vertx.close());
         redtier.close();

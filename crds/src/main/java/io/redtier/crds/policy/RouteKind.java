@@ -29,14 +29,6 @@ public enum RouteKind {
         return group;
     }
 
-    /**
-     * Returns the kind of route that a target names; empty for a workload. A target with a selector is always a workload,
-     * because versions before 0.3.0 accepted any kind with a selector.
-     */
-    public static Optional<RouteKind> of(TargetRef target) {
-        return target.getSelector() == null ? of(target.getGroup(), target.getKind()) : Optional.empty();
-    }
-
     /** Returns the kind with this group and name; empty if it is not a kind of route. */
     public static Optional<RouteKind> of(String group, String kind) {
         return Stream.of(values())

@@ -113,7 +113,7 @@ public enum CacheAction {
         return false;
     }
 
-    /** Whether the app may take the path for another one than the cache does, which may be somebody's own. */
+    /** Whether the app may read the path differently than the cache, and return a private response. */
     public static boolean isAmbiguous(String sent, String path) {
         String raw = sent.toLowerCase(Locale.ROOT);
         return raw.contains("%2f")

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
@@ -74,11 +75,7 @@ public class PolicyRemoval {
     /** To be called before {@link PolicyWatch#start}; does nothing the second time. */
     synchronized void listen() {
         if (executor == null) {
-            executor = new ScheduledThreadPoolExecutor(THREADS, task -> {
-                Thread thread = new Thread(task, "withdrawals");
-                thread.setDaemon(true);
-                return thread;
-            });
+            executor = new ScheduledThreadPoolExecutor(THREADS, new DaemonThreads("withdrawals"));
             executor.setKeepAliveTime(1, TimeUnit.MINUTES);
             executor.allowCoreThreadTimeOut(true);
             watch.onPolicy(this::changed);

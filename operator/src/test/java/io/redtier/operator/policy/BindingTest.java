@@ -2,11 +2,11 @@ package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.policy.publish.Bindings.Binding;
 import io.redtier.operator.policy.publish.WorkloadUsers.Login;
 import io.redtier.operator.policy.rules.ClusterFacts;
-import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.runtime.document.ClusterEntry.Mode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -77,7 +77,9 @@ class BindingTest {
     }
 
     private static ClusterFacts cluster(String name, Mode mode) {
-        return new ClusterFacts(new ClusterId("shop", name), mode, 0, false, "noeviction", false, NamespaceAccess.SAME);
+        RedisCluster cluster = Serialization.unmarshal(
+                "metadata: {namespace: shop, name: %s}\nspec: {mode: %s}".formatted(name, mode), RedisCluster.class);
+        return ClusterFacts.of(cluster);
     }
 
     private static Map<String, String> decoded(Map<String, String> data) {

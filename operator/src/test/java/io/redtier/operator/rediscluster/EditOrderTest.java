@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.KubernetesFaults;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.status.ClusterConditions;
@@ -129,8 +130,14 @@ class EditOrderTest {
 
     private String condition(ClusterObservation observation, String type, Optional<BlockingError> error) {
         Set<String> ready = observation.nodes().stream().map(NodeView::pod).collect(Collectors.toSet());
-        ClusterState found =
-                new ClusterState(error, operation.rollout(), observation, ready, Optional.empty(), Optional.empty());
+        ClusterState found = new ClusterState(
+                error,
+                operation.rollout(),
+                observation,
+                ready,
+                Optional.empty(),
+                Optional.empty(),
+                KubernetesFaults.NONE);
         RedisClusterStatus before = new RedisClusterStatus();
         before.setConditions(List.of(new ConditionBuilder()
                 .withType("Ready")

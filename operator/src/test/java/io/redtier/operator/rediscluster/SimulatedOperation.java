@@ -140,7 +140,8 @@ final class SimulatedOperation {
                         rollout()
                                 .rollingUpdate()
                                 .progress(observation.primaries(), observation.loading(), DEADLINE, NOW),
-                        approved),
+                        approved,
+                        false),
                 cluster.getMetadata().getUid());
         claims.follow(cluster, set.replicas(), ready(), observation.primaries());
         ClusterObservation planned =

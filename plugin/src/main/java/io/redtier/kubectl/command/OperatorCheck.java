@@ -9,6 +9,7 @@ import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.status.ClusterSummary;
 import io.redtier.kubectl.status.LeaseWatch;
 import io.redtier.kubectl.status.LeaseWatch.Verdict;
+import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -138,10 +139,7 @@ final class OperatorCheck {
     }
 
     private static void pause() {
-        try {
-            Thread.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Sleep.forMillis(POLL_MILLIS)) {
             throw new PluginFailure(ExitCode.FAILED, "interrupted");
         }
     }

@@ -2,6 +2,7 @@ package io.redtier.kubectl.command;
 
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,10 +47,7 @@ final class Patience {
                         ExitCode.TIMED_OUT,
                         outdated.get().map(why -> otherwise + "; " + why).orElse(otherwise));
             }
-            try {
-                Thread.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            if (!Sleep.forMillis(POLL_MILLIS)) {
                 throw new PluginFailure(ExitCode.TIMED_OUT, otherwise);
             }
         }

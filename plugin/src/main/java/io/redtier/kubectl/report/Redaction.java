@@ -56,12 +56,10 @@ public final class Redaction {
 
     private final List<String> quoted;
 
-    /** @param known secrets, such as passwords */
-    public Redaction(Collection<String> known) {
-        this(known, List.of());
-    }
-
-    /** @param resources Redtier's resources, whose secret fields are also removed from messages */
+    /**
+     * @param known secrets, such as passwords
+     * @param resources Redtier's resources, whose secret fields are also removed from messages
+     */
     Redaction(Collection<String> known, Collection<JsonNode> resources) {
         this.quoted = ResourceFilter.secrets(resources).stream()
                 .filter(value -> value.length() >= SHORTEST_QUOTED)

@@ -13,7 +13,7 @@ class RedactionTest {
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
-    private final Redaction redaction = new Redaction(Set.of("Sommer2026", "Sommer2026!Sonne"));
+    private final Redaction redaction = new Redaction(Set.of("Sommer2026", "Sommer2026!Sonne"), List.of());
 
     @Test
     void knownSecretsAndWhatLooksLikeOneIsRemovedFromText() {

@@ -33,36 +33,6 @@ public record SourceState(
         long dataBytes,
         Lifetime lifetime) {
 
-    /** Creates the state of a server without functions. */
-    public SourceState(
-            NodeAddress address,
-            long nanoTime,
-            String runId,
-            String replicationId,
-            String previousId,
-            long previousUntil,
-            long backlogFrom,
-            long offset,
-            long replicasOffset,
-            long keys,
-            long dataBytes,
-            Lifetime lifetime) {
-        this(
-                address,
-                nanoTime,
-                runId,
-                replicationId,
-                previousId,
-                previousUntil,
-                backlogFrom,
-                offset,
-                replicasOffset,
-                keys,
-                false,
-                dataBytes,
-                lifetime);
-    }
-
     /** Asks a server, which must be a primary. */
     public static SourceState read(NodeAddress address, RespConnection connection) throws ProblemException {
         long now = System.nanoTime();

@@ -39,6 +39,7 @@ class CopyGuardTest {
                 OFFSET,
                 0,
                 keys,
+                false,
                 mebibytes << 20,
                 lifetime);
     }

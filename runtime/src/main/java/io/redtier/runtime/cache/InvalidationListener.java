@@ -6,12 +6,12 @@ import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.tag.TagLog;
 import io.redtier.runtime.thread.DaemonThreads;
+import io.redtier.runtime.thread.RetryLoop;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InvalidationListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InvalidationListener.class);
-    private static final long RESUBSCRIBE_MILLIS = 500;
+    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
     private static final char KEY = ':';
     private static final char GENERATION = '!';
 
@@ -36,7 +36,8 @@ final class InvalidationListener implements AutoCloseable {
         this.policies = policies;
         this.cluster = cluster;
         this.channel = KeySchema.nearChannel(keyPrefix);
-        DaemonThreads.create(this::listen, "redtier-near-" + channel).start();
+        Runnable listen = () -> RetryLoop.run(this::subscribe, RECONNECT_PAUSE, closed);
+        DaemonThreads.create(listen, "redtier-near-" + channel).start();
     }
 
     /**
@@ -66,19 +67,6 @@ final class InvalidationListener implements AutoCloseable {
     synchronized void leave(Member member) {
         members.remove(member);
         member.near().disable();
-    }
-
-    private void listen() {
-        boolean open = true;
-        while (open) {
-            try {
-                subscribe();
-                open = !isClosedAfter(RESUBSCRIBE_MILLIS);
-            } catch (Throwable e) {
-                // Even logging may fail for lack of memory; the listener must go on.
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RESUBSCRIBE_MILLIS));
-            }
-        }
     }
 
     private void subscribe() {
@@ -151,15 +139,6 @@ final class InvalidationListener implements AutoCloseable {
             if (member.cache().equals(cache)) {
                 member.near().invalidate(key);
             }
-        }
-    }
-
-    private boolean isClosedAfter(long millis) {
-        try {
-            return closed.await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
         }
     }
 

@@ -1,9 +1,7 @@
 package io.redtier.runtime.document;
 
+import io.redtier.runtime.protocol.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,15 +72,9 @@ public final class TagNames {
      */
     public static long[] hashes(Collection<String> tags) {
         tags.forEach(TagNames::check);
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            return tags.stream()
-                    .mapToLong(tag -> ByteBuffer.wrap(sha256.digest(tag.getBytes(StandardCharsets.UTF_8)))
-                            .getLong())
-                    .distinct()
-                    .toArray();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
-        }
+        return tags.stream()
+                .mapToLong(tag -> ByteBuffer.wrap(Sha256.of(tag)).getLong())
+                .distinct()
+                .toArray();
     }
 }

@@ -30,13 +30,6 @@ final class LimitKey {
 
     private LimitKey() {}
 
-    /** Returns the subject of a request without a token, or empty if the limit does not apply to the request. */
-    static Optional<String> of(LimitEntry limit, RequestAttributes request) {
-        return template(limit, paths(limit), request, RequestPath.of(request))
-                .filter(template -> matches(limit.when(), Identity.ANONYMOUS))
-                .map(template -> subject(limit, request, template, Identity.ANONYMOUS));
-    }
-
     /** The patterns of a limit as {@link RequestPath} is compared with them. */
     static List<PathPattern> paths(LimitEntry limit) {
         return limit.when().paths().stream()

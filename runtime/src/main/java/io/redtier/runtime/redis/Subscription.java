@@ -3,11 +3,10 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.thread.DaemonThreads;
+import io.redtier.runtime.thread.RetryLoop;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,8 +55,8 @@ public final class Subscription implements AutoCloseable {
      */
     public static Subscription start(String thread, Supplier<Topic> topics, Listener listener) {
         Subscription subscription = new Subscription(topics, listener);
-        Thread started = DaemonThreads.create(subscription::listen, thread);
-        started.start();
+        Runnable listen = () -> RetryLoop.run(subscription::subscribe, RECONNECT_PAUSE, subscription.closed);
+        DaemonThreads.create(listen, thread).start();
         return subscription;
     }
 
@@ -70,19 +69,6 @@ public final class Subscription implements AutoCloseable {
         };
     }
 
-    private void listen() {
-        boolean open = true;
-        while (open) {
-            try {
-                subscribe();
-                open = !isClosedAfter(RECONNECT_PAUSE);
-            } catch (Throwable e) {
-                // Even logging may fail for lack of memory; the subscription must go on.
-                LockSupport.parkNanos(RECONNECT_PAUSE.toNanos());
-            }
-        }
-    }
-
     private void subscribe() {
         try {
             Topic topic = topics.get();
@@ -93,15 +79,6 @@ public final class Subscription implements AutoCloseable {
         } catch (RuntimeException e) {
             // No exception may end the subscription silently.
             LOG.warn("a subscription ended, resubscribing: {}", e.getMessage());
-        }
-    }
-
-    private boolean isClosedAfter(Duration time) {
-        try {
-            return closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
         }
     }
 

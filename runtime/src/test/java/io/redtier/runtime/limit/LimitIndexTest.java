@@ -107,7 +107,8 @@ class LimitIndexTest {
         assertThat(new LimitIndex(limits)
                         .candidates(request, asked).stream().filter(limit -> limit.matches(request, asked)))
                 .containsExactlyElementsOf(limits.stream()
-                        .filter(limit -> LimitKey.of(limit.policy(), request).isPresent())
+                        .filter(limit ->
+                                AnonymousSubject.of(limit.policy(), request).isPresent())
                         .toList());
     }
 

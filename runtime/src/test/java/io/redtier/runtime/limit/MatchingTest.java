@@ -69,10 +69,12 @@ class MatchingTest {
     void methodsAndPathsMustBothMatch() {
         LimitEntry limit = limit(new When(List.of("/api/**"), List.of("POST")), new KeyPart(Source.ClientIp, null));
         RequestAttributes.Builder request = RequestAttributes.builder().clientIp("10.0.0.1");
-        assertThat(LimitKey.of(limit, request.method("post").path("/api/x").build()))
+        assertThat(AnonymousSubject.of(
+                        limit, request.method("post").path("/api/x").build()))
                 .contains("10.0.0.1");
-        assertThat(LimitKey.of(limit, request.method("GET").build())).isEmpty();
-        assertThat(LimitKey.of(limit, request.method("POST").path("/other").build()))
+        assertThat(AnonymousSubject.of(limit, request.method("GET").build())).isEmpty();
+        assertThat(AnonymousSubject.of(
+                        limit, request.method("POST").path("/other").build()))
                 .isEmpty();
     }
 
@@ -85,10 +87,12 @@ class MatchingTest {
                 .clientIp("10.0.0.1")
                 .method("OPTIONS")
                 .path("/api/x");
-        assertThat(LimitKey.of(limit(rate, when), request.preflight(true).build())
+        assertThat(AnonymousSubject.of(
+                                limit(rate, when), request.preflight(true).build())
                         .isPresent())
                 .isEqualTo(counted);
-        assertThat(LimitKey.of(limit(rate, when), request.preflight(false).build())
+        assertThat(AnonymousSubject.of(
+                                limit(rate, when), request.preflight(false).build())
                         .isPresent())
                 .as("one that is none")
                 .isEqualTo(!methods.equals("GET"));
@@ -98,7 +102,8 @@ class MatchingTest {
     @CsvSource({"/Admin/users, true", "/ADMIN/x, true", "/administrator, false"})
     void capitalsAreNoWayAroundALimit(String path, boolean counted) {
         LimitEntry limit = limit(new When(List.of("/admin/**"), List.of()), new KeyPart(Source.Constant, "all"));
-        assertThat(LimitKey.of(limit, RequestAttributes.builder().path(path).build())
+        assertThat(AnonymousSubject.of(
+                                limit, RequestAttributes.builder().path(path).build())
                         .isPresent())
                 .isEqualTo(counted);
     }
@@ -126,7 +131,7 @@ class MatchingTest {
                 .header("X-Plan", plan)
                 .build();
 
-        assertThat(LimitKey.of(limit, request).isPresent()).isEqualTo(counted);
+        assertThat(AnonymousSubject.of(limit, request).isPresent()).isEqualTo(counted);
     }
 
     @Test
@@ -135,8 +140,9 @@ class MatchingTest {
                 new When(List.of(), List.of(), List.of(), List.of(), List.of(Network.parse("10.0.0.0/8"))),
                 new KeyPart(Source.Constant, "all"));
 
-        assertThat(LimitKey.of(outside, RequestAttributes.builder().build())).isPresent();
-        assertThat(LimitKey.of(
+        assertThat(AnonymousSubject.of(outside, RequestAttributes.builder().build()))
+                .isPresent();
+        assertThat(AnonymousSubject.of(
                         outside,
                         RequestAttributes.builder().clientIp("10.1.1.1").build()))
                 .isEmpty();
@@ -152,7 +158,7 @@ class MatchingTest {
     })
     void addressesOfOneNetworkOfIpv6CountTogether(String client, String counted) {
         LimitEntry limit = limit(When.ALWAYS, new KeyPart(Source.ClientIp, null));
-        assertThat(LimitKey.of(
+        assertThat(AnonymousSubject.of(
                         limit, RequestAttributes.builder().clientIp(client).build()))
                 .contains(counted);
     }
@@ -167,7 +173,7 @@ class MatchingTest {
                 .query("q", "1")
                 .build();
         When when = new When(List.of("/users/{id}"), List.of());
-        assertThat(LimitKey.of(
+        assertThat(AnonymousSubject.of(
                         limit(
                                 when,
                                 new KeyPart(Source.Principal, null),

@@ -2,6 +2,7 @@ package io.redtier.sidecar.check;
 
 import io.netty.handler.codec.TooLongFrameException;
 import io.redtier.runtime.GrpcRejection;
+import io.redtier.runtime.problem.ProblemDocument;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.trace.RequestSpans;
@@ -113,7 +114,7 @@ public final class HttpCheck implements Handler<HttpServerRequest> {
                     .putHeader("Redtier-Status", Integer.toString(problem.status()))
                     .putHeader("Redtier-Problem", headerSafe(problem.json()));
         } else if (!grpc) {
-            response.putHeader(HttpHeaders.CONTENT_TYPE, "application/problem+json");
+            response.putHeader(HttpHeaders.CONTENT_TYPE, ProblemDocument.MEDIA_TYPE);
             return Buffer.buffer(problem.json());
         }
         return Buffer.buffer();

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.problem.ProblemDocument;
 import io.redtier.sidecar.check.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,7 +120,7 @@ final class RateLimitMessages {
                 // Envoy sends the body of a local reply to a gRPC client as grpc-message.
                 out.writeString(RAW_BODY, verdict.problem().detail());
             } else {
-                writeHeader(out, RESPONSE_HEADERS, "Content-Type", "application/problem+json");
+                writeHeader(out, RESPONSE_HEADERS, "Content-Type", ProblemDocument.MEDIA_TYPE);
                 out.writeString(RAW_BODY, verdict.problem().json());
             }
             out.flush();

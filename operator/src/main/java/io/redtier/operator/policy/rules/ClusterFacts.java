@@ -92,26 +92,6 @@ public record ClusterFacts(
      */
     public record Source(ClusterId id, boolean promoted) {}
 
-    /** Of a RedisCluster, whose Services lead to it. */
-    public ClusterFacts(
-            ClusterId id,
-            ClusterEntry.Mode mode,
-            int replicas,
-            boolean tls,
-            String evictionPolicy,
-            boolean appendOnly,
-            NamespaceAccess access) {
-        this(
-                id,
-                mode,
-                tls,
-                access,
-                services(id, mode),
-                new Server(replicas, evictionPolicy, appendOnly, true, false, List.of()),
-                Set.of(),
-                null);
-    }
-
     /** Reads them off the object; fields that the schema would have filled count as their defaults. */
     public static ClusterFacts of(RedisCluster cluster) {
         RedisClusterSpec spec = cluster.getSpec();

@@ -34,17 +34,6 @@ public final class PolicyStatuses {
 
     private PolicyStatuses() {}
 
-    /** Returns the status of a policy that targets no routes. */
-    static PolicyStatus of(
-            Policy policy,
-            List<PublishResult> publishResults,
-            Map<ClusterId, String> notReady,
-            List<SidecarBypassCheck> bypasses,
-            PolicyStatus before,
-            Instant now) {
-        return of(policy, publishResults, notReady, bypasses, ServiceHealth.ABSENT, before, now);
-    }
-
     /**
      * The status to write.
      *

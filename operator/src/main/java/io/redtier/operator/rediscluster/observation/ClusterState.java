@@ -36,21 +36,11 @@ public record ClusterState(
         Optional<BlockingError> barrier,
         KubernetesFaults faults) {
 
-    /** Creates the state of a RedisCluster whose claims and Kubernetes nodes have no fault. */
-    public ClusterState(
-            Optional<BlockingError> error,
-            Rollout rollout,
-            ClusterObservation observation,
-            Set<String> readyPods,
-            Optional<String> failure,
-            Optional<BlockingError> barrier) {
-        this(error, rollout, observation, readyPods, failure, barrier, KubernetesFaults.NONE);
-    }
-
     /** Before the plan is carried out. */
     public static ClusterState of(
             Optional<BlockingError> error, Rollout rollout, ClusterObservation nodes, ClusterPods pods) {
-        return new ClusterState(error, rollout, nodes, pods.ready(), Optional.empty(), Optional.empty());
+        return new ClusterState(
+                error, rollout, nodes, pods.ready(), Optional.empty(), Optional.empty(), KubernetesFaults.NONE);
     }
 
     /** Returns the state in the current reconciliation, for a {@code ConditionSource}. */

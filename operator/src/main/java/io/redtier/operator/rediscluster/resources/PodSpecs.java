@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -128,37 +128,22 @@ public final class PodSpecs {
                         .build())
                 .build());
         if (ClusterSpec.hasPassword(cluster)) {
-            volumes.add(new VolumeBuilder()
-                    .withName("auth")
-                    .withSecret(new SecretVolumeSourceBuilder()
-                            .withSecretName(ClusterSpec.passwordSecret(cluster))
-                            .withDefaultMode(OWNER_AND_GROUP_READ)
-                            .addNewItem()
-                            .withKey(ClusterSpec.passwordKey(cluster))
-                            .withPath(ClusterNames.PASSWORD_KEY)
-                            .endItem()
-                            .build())
-                    .build());
-            volumes.add(new VolumeBuilder()
-                    .withName("users")
-                    .withSecret(new SecretVolumeSourceBuilder()
-                            .withSecretName(ClusterNames.usersSecret(cluster))
-                            .withDefaultMode(OWNER_AND_GROUP_READ)
-                            .withItems(users.stream()
-                                    .map(key -> new KeyToPath(key, null, key))
-                                    .toList())
-                            .build())
-                    .build());
+            KeyToPath password = new KeyToPath(ClusterSpec.passwordKey(cluster), null, ClusterNames.PASSWORD_KEY);
+            List<KeyToPath> entries =
+                    users.stream().map(key -> new KeyToPath(key, null, key)).toList();
+            volumes.add(secret("auth", ClusterSpec.passwordSecret(cluster), List.of(password)));
+            volumes.add(secret("users", ClusterNames.usersSecret(cluster), entries));
         }
-        certificate.ifPresent(name -> volumes.add(new VolumeBuilder()
-                .withName(TlsPods.VOLUME)
-                .withSecret(new SecretVolumeSourceBuilder()
-                        .withSecretName(name)
-                        .withDefaultMode(OWNER_AND_GROUP_READ)
-                        .build())
-                .build()));
+        certificate.ifPresent(name -> volumes.add(secret(TlsPods.VOLUME, name, List.of())));
         volumes.add(emptyDir("run"));
         return volumes;
+    }
+
+    private static Volume secret(String volume, String secret, List<KeyToPath> items) {
+        return new VolumeBuilder()
+                .withName(volume)
+                .withSecret(new SecretVolumeSource(OWNER_AND_GROUP_READ, items, null, secret))
+                .build();
     }
 
     public static Volume emptyDir(String name) {

@@ -3,10 +3,8 @@ package io.redtier.operator.rediscluster.resources;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResource;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUndefined;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
-import io.javaoperatorsdk.operator.processing.dependent.workflow.Condition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -74,12 +72,9 @@ public final class TlsSecrets {
     }
 
     /** Precondition of the first one. */
-    public static class ForNodes implements Condition<Secret, RedisCluster> {
+    public static class ForNodes implements Preconditions.Precondition {
         @Override
-        public boolean isMet(
-                DependentResource<Secret, RedisCluster> dependent,
-                RedisCluster cluster,
-                Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
             return Certificates.files(context).isPresent();
         }
     }
@@ -87,21 +82,15 @@ public final class TlsSecrets {
     /** Precondition of the second one. */
     public static class ForSentinels extends ForNodes {
         @Override
-        public boolean isMet(
-                DependentResource<Secret, RedisCluster> dependent,
-                RedisCluster cluster,
-                Context<RedisCluster> context) {
-            return ClusterSpec.hasSentinels(cluster) && super.isMet(dependent, cluster, context);
+        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+            return ClusterSpec.hasSentinels(cluster) && super.isMet(cluster, context);
         }
     }
 
     /** Precondition of the third one. */
-    public static class ForAuthority implements Condition<Secret, RedisCluster> {
+    public static class ForAuthority implements Preconditions.Precondition {
         @Override
-        public boolean isMet(
-                DependentResource<Secret, RedisCluster> dependent,
-                RedisCluster cluster,
-                Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
             return Certificates.files(context).flatMap(TlsFiles::authorityData).isPresent();
         }
     }

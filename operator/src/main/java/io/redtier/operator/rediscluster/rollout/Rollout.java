@@ -107,11 +107,6 @@ public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Ref
                 .orElseGet(RollingSet::none);
     }
 
-    /** Nothing changes. */
-    public static Rollout none() {
-        return new Rollout(new RollingUpdate(RollingSet.none(), RollingSet.none()), false, Optional.empty(), false);
-    }
-
     public boolean isUnderWay() {
         return rollingUpdate.isUnderWay() || onTrial;
     }

@@ -22,11 +22,6 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
         byPod = Map.copyOf(byPod);
     }
 
-    /** There are none. */
-    public static SoleCopies none() {
-        return new SoleCopies(Map.of(), "", "", "");
-    }
-
     boolean isIn(RollingPod pod) {
         return byPod.containsKey(pod.name());
     }

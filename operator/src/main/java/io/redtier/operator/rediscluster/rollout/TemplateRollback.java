@@ -122,15 +122,6 @@ public final class TemplateRollback {
      * @param actual what there is; empty when it is to be created
      * @param progress how the change that is under way goes
      * @param approved what a person has approved; empty when nothing
-     */
-    public static StatefulSet decide(
-            StatefulSet wanted, Optional<StatefulSet> actual, RolloutProgress progress, String approved) {
-        return decide(wanted, actual, progress, approved, false);
-    }
-
-    /**
-     * The same.
-     *
      * @param held whether a template that works is kept for now, so that pods which come back are as they were
      */
     public static StatefulSet decide(

@@ -34,11 +34,6 @@ public record UserPlan(
         String defaultHash,
         Map<String, String> previous) {
 
-    /** While nothing is rotated. */
-    public UserPlan(InternalPasswords internal, SpecUsers given, List<AclUser> workloads, String defaultHash) {
-        this(internal, given, workloads, defaultHash, Map.of());
-    }
-
     /**
      * A Secret takes 1 MiB: about 300 workloads, 2 to 3 KiB each. Nodes learn of further ones within seconds of their
      * start.

@@ -9,6 +9,7 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.routes.NamespaceRoutes;
 import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.operator.policy.rules.ClusterId;
@@ -164,7 +165,7 @@ class PolicyMessagesTest {
 
     private static PolicyStatus status(
             Policy policy, PublishResult result, Map<ClusterId, String> notReady, List<SidecarBypassCheck> bypasses) {
-        return PolicyStatuses.of(policy, List.of(result), notReady, bypasses, null, NOW);
+        return PolicyStatuses.of(policy, List.of(result), notReady, bypasses, ServiceHealth.ABSENT, null, NOW);
     }
 
     private static PublishResult publication(

@@ -8,6 +8,7 @@ import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.routes.Attachment;
 import io.redtier.operator.policy.rules.Acceptance;
 import io.redtier.operator.policy.rules.ClusterId;
@@ -64,7 +65,7 @@ public final class PolicyStatusSamples {
     }
 
     static PolicyStatus status(PublishResult... publishResults) {
-        return PolicyStatuses.of(POLICY, List.of(publishResults), Map.of(), List.of(), null, NOW);
+        return PolicyStatuses.of(POLICY, List.of(publishResults), Map.of(), List.of(), ServiceHealth.ABSENT, null, NOW);
     }
 
     static PublishResult publication(Workload workload, Acceptance acceptance, InForce inForce) {

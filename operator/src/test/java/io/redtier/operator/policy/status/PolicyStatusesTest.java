@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.Resolution.Decision;
 import io.redtier.operator.policy.rules.Resolution.InForce;
@@ -111,13 +112,15 @@ class PolicyStatusesTest {
                         true,
                         LATER);
 
-        assertThat(PolicyStatuses.of(POLICY, List.of(second), Map.of(), List.of(), before, NOW.plusSeconds(9)))
+        assertThat(PolicyStatuses.of(
+                        POLICY, List.of(second), Map.of(), List.of(), ServiceHealth.ABSENT, before, NOW.plusSeconds(9)))
                 .isEqualTo(before);
         assertThat(PolicyStatuses.of(
                                 POLICY,
                                 List.of(second.unchanged(Map.of(POLICY.id(), 4L))),
                                 Map.of(),
                                 List.of(),
+                                ServiceHealth.ABSENT,
                                 before,
                                 NOW)
                         .getConditions())
@@ -127,7 +130,7 @@ class PolicyStatusesTest {
                     assertThat(condition.getMessage()).contains("1 of 2 instances", "a runs generation 3");
                 });
         before.setObservedGeneration(POLICY.metadata().generation() - 1);
-        assertThat(PolicyStatuses.of(POLICY, List.of(second), Map.of(), List.of(), before, NOW)
+        assertThat(PolicyStatuses.of(POLICY, List.of(second), Map.of(), List.of(), ServiceHealth.ABSENT, before, NOW)
                         .getRevision())
                 .as("a change of its own is")
                 .isEqualTo(changed.revision());
@@ -156,7 +159,7 @@ class PolicyStatusesTest {
     }
 
     private static String since(PublishResult result, PolicyStatus before, Instant now) {
-        return PolicyStatuses.of(POLICY, List.of(result), Map.of(), List.of(), before, now)
+        return PolicyStatuses.of(POLICY, List.of(result), Map.of(), List.of(), ServiceHealth.ABSENT, before, now)
                 .getDocuments()
                 .get(0)
                 .getSince();
@@ -172,11 +175,12 @@ class PolicyStatusesTest {
                 List.of(
                         new SidecarBypassCheck(NotIntercepted.TARGET_PORT_IS_NUMBER, "Service shop/a: no"),
                         new SidecarBypassCheck(NotIntercepted.NOT_INJECTED, "pods: no")),
+                ServiceHealth.ABSENT,
                 null,
                 NOW);
 
         assertCondition(past, "NotIntercepted", "True", "TargetPortIsNumber", "Service shop/a: no; pods: no");
-        assertThat(PolicyStatuses.of(POLICY, List.of(result), Map.of(), List.of(), past, NOW)
+        assertThat(PolicyStatuses.of(POLICY, List.of(result), Map.of(), List.of(), ServiceHealth.ABSENT, past, NOW)
                         .getConditions())
                 .extracting(Condition::getType)
                 .containsExactly("Accepted", "Enforced");

@@ -8,6 +8,7 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.rules.Acceptance;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyReader;
@@ -53,7 +54,8 @@ class UncachedValuesTest {
                         new Instances(List.of(InstanceReport.read(sent).orElseThrow()), List.of()),
                         false,
                         Duration.ofMinutes(1));
-        PolicyStatus status = PolicyStatuses.of(POLICY, List.of(result), Map.of(), List.of(), null, Instant.EPOCH);
+        PolicyStatus status = PolicyStatuses.of(
+                POLICY, List.of(result), Map.of(), List.of(), ServiceHealth.ABSENT, null, Instant.EPOCH);
         return Conditions.find(status.getConditions(), "ValuesNotCached");
     }
 

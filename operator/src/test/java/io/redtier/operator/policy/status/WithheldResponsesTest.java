@@ -8,6 +8,7 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.policy.rules.Acceptance;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyReader;
@@ -64,7 +65,7 @@ class WithheldResponsesTest {
                         Map.of(),
                         Optional.empty())
                 .with(new Instances(List.of(report), List.of()), false, Duration.ofMinutes(1));
-        return PolicyStatuses.of(policy, List.of(result), Map.of(), List.of(), before, NOW);
+        return PolicyStatuses.of(policy, List.of(result), Map.of(), List.of(), ServiceHealth.ABSENT, before, NOW);
     }
 
     private static Optional<Condition> condition(PolicyStatus status) {

@@ -74,7 +74,8 @@ class BrokenSentinelsTest {
                 observation,
                 Set.of("shop-0", "shop-1", "shop-2"),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                KubernetesFaults.NONE);
         return ClusterConditions.of(cluster, state, before).stream()
                 .filter(condition -> condition.type().equals("Degraded"))
                 .findFirst()

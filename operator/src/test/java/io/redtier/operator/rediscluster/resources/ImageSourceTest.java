@@ -65,7 +65,7 @@ class ImageSourceTest {
         cluster.getSpec().setImage(image);
         ImageSource images = new ImageSource("docker.io/library/redis", "docker.io/valkey/valkey", List.of());
         StatefulSet wanted = images.add(wanted(image), actual, cluster);
-        actual = Optional.of(TemplateRollback.decide(wanted, actual, RolloutProgress.none(), ""));
+        actual = Optional.of(TemplateRollback.decide(wanted, actual, RolloutProgress.none(), "", false));
         settle();
         StatefulSet before = actual.orElseThrow();
 
@@ -121,18 +121,19 @@ class ImageSourceTest {
     }
 
     private void ranBefore(String image) {
-        actual = Optional.of(TemplateRollback.decide(wanted(image), Optional.empty(), RolloutProgress.none(), ""));
-        actual = Optional.of(TemplateRollback.decide(wanted(image), actual, COMPLETE, ""));
+        actual = Optional.of(
+                TemplateRollback.decide(wanted(image), Optional.empty(), RolloutProgress.none(), "", false));
+        actual = Optional.of(TemplateRollback.decide(wanted(image), actual, COMPLETE, "", false));
     }
 
     private void settle() {
-        actual = Optional.of(TemplateRollback.decide(actual.orElseThrow(), actual, COMPLETE, ""));
+        actual = Optional.of(TemplateRollback.decide(actual.orElseThrow(), actual, COMPLETE, "", false));
     }
 
     private void reconcile(String repository, String version, String... pullSecrets) {
         ImageSource images = new ImageSource(repository, "docker.io/valkey/valkey", List.of(pullSecrets));
         StatefulSet wanted = images.add(wanted(images.shortRepository(cluster) + ":" + version), actual, cluster);
-        actual = Optional.of(TemplateRollback.decide(wanted, actual, RolloutProgress.none(), ""));
+        actual = Optional.of(TemplateRollback.decide(wanted, actual, RolloutProgress.none(), "", false));
     }
 
     private String image() {

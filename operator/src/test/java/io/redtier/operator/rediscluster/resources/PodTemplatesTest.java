@@ -25,9 +25,10 @@ class PodTemplatesTest {
         StatefulSet first = wanted("redis");
         StatefulSet proven = TemplateRollback.decide(
                 first,
-                Optional.of(TemplateRollback.decide(first, Optional.empty(), RolloutProgress.none(), "")),
+                Optional.of(TemplateRollback.decide(first, Optional.empty(), RolloutProgress.none(), "", false)),
                 new RolloutProgress(Optional.empty(), Set.of(first.getMetadata().getName())),
-                "");
+                "",
+                false);
         DesiredState closed = new DesiredState(1, RolloutProgress.none(), NodeConfig.initial(cluster), false, false);
         @SuppressWarnings("unchecked")
         Context<RedisCluster> context = only(

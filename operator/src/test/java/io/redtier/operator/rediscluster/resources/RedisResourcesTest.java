@@ -42,7 +42,7 @@ class RedisResourcesTest {
         StatefulSet set = apply(Optional.empty(), () -> settings);
         RolloutProgress complete =
                 new RolloutProgress(Optional.empty(), Set.of(set.getMetadata().getName()));
-        return Optional.of(TemplateRollback.decide(set, Optional.of(set), complete, ""));
+        return Optional.of(TemplateRollback.decide(set, Optional.of(set), complete, "", false));
     }
 
     private StatefulSet apply(Optional<StatefulSet> actual, Supplier<Map<String, String>> settings) {
@@ -50,7 +50,8 @@ class RedisResourcesTest {
                 DeferredSettings.add(wanted(), actual, List.of(Map.of()), settings, DefaultRequests::put),
                 actual,
                 RolloutProgress.none(),
-                "");
+                "",
+                false);
     }
 
     @Test

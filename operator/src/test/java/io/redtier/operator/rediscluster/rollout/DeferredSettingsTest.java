@@ -59,7 +59,7 @@ class DeferredSettingsTest {
     private String apply(String image, Map<String, String> latest, RolloutProgress progress) {
         StatefulSet with =
                 DeferredSettings.add(wanted(image), actual, List.of(Map.of()), () -> latest, DeferredSettingsTest::put);
-        return keep(TemplateRollback.decide(with, actual, progress, ""));
+        return keep(TemplateRollback.decide(with, actual, progress, "", false));
     }
 
     private String keep(StatefulSet set) {
@@ -85,7 +85,7 @@ class DeferredSettingsTest {
 
     @Test
     void aStatefulSetOfAnEarlierOperatorGetsThemWithItsNextChange() {
-        keep(TemplateRollback.decide(wanted("7.0"), actual, RolloutProgress.none(), ""));
+        keep(TemplateRollback.decide(wanted("7.0"), actual, RolloutProgress.none(), "", false));
         StatefulSet before = actual.orElseThrow();
 
         assertThat(apply("7.0", memory("1Gi"), RolloutProgress.none())).isEmpty();
@@ -96,10 +96,10 @@ class DeferredSettingsTest {
 
     @Test
     void whatHasFailedIsNotTriedAgainForThem() {
-        keep(TemplateRollback.decide(wanted("7.0"), actual, RolloutProgress.none(), ""));
-        keep(TemplateRollback.decide(wanted("7.0"), actual, COMPLETE, ""));
-        keep(TemplateRollback.decide(wanted("bad"), actual, RolloutProgress.none(), ""));
-        keep(TemplateRollback.decide(wanted("bad"), actual, FAILED, ""));
+        keep(TemplateRollback.decide(wanted("7.0"), actual, RolloutProgress.none(), "", false));
+        keep(TemplateRollback.decide(wanted("7.0"), actual, COMPLETE, "", false));
+        keep(TemplateRollback.decide(wanted("bad"), actual, RolloutProgress.none(), "", false));
+        keep(TemplateRollback.decide(wanted("bad"), actual, FAILED, "", false));
         StatefulSet before = actual.orElseThrow();
 
         apply("bad", memory("1Gi"), RolloutProgress.none());

@@ -236,7 +236,7 @@ class PodAdmissionMockTest {
     }
 
     private static StatefulSet decide(StatefulSet wanted, StatefulSet actual, RolloutProgress progress) {
-        return TemplateRollback.decide(wanted, Optional.ofNullable(actual), progress, "");
+        return TemplateRollback.decide(wanted, Optional.ofNullable(actual), progress, "", false);
     }
 
     private static StatefulSet wanted(String limit) {

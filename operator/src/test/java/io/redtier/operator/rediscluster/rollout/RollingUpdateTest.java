@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 class RollingUpdateTest {
 
+    private static final SoleCopies NO_SOLE_COPIES = new SoleCopies(Map.of(), "", "", "");
+
     @Test
     void sentinelsThatCanNotSpeakToTheNodesAnyMoreGoAllAtOnce() {
         RollingSet old = set("shop-sentinel", false, false, false);
@@ -35,7 +37,7 @@ class RollingUpdateTest {
     }
 
     private static List<String> next(RollingUpdate rollingUpdate, boolean settled, ReplicationGroup... groups) {
-        return rollingUpdate.next(settled, settled, Set.of(), List.of(groups), SoleCopies.none()).steps().stream()
+        return rollingUpdate.next(settled, settled, Set.of(), List.of(groups), NO_SOLE_COPIES).steps().stream()
                 .map(Step::describe)
                 .toList();
     }
@@ -46,7 +48,7 @@ class RollingUpdateTest {
         List<ReplicationGroup> now = new ArrayList<>(groups);
         for (int i = 0; i < 50; i++) {
             List<Step> steps = new RollingUpdate(sentinels, data)
-                    .next(true, true, Set.of(), now, SoleCopies.none())
+                    .next(true, true, Set.of(), now, NO_SOLE_COPIES)
                     .steps();
             if (steps.isEmpty()) {
                 return all;
@@ -207,28 +209,28 @@ class RollingUpdateTest {
         RollingUpdate rollingUpdate = new RollingUpdate(RollingSet.none(), data);
 
         assertThat(rollingUpdate
-                        .next(true, false, Set.of(), groups, SoleCopies.none())
+                        .next(true, false, Set.of(), groups, NO_SOLE_COPIES)
                         .steps())
                 .extracting(Step::describe)
                 .containsExactly("Restart shop-1");
         assertThat(rollingUpdate
-                        .next(true, false, Set.of("shop-1"), groups, SoleCopies.none())
+                        .next(true, false, Set.of("shop-1"), groups, NO_SOLE_COPIES)
                         .steps())
                 .as("it loads")
                 .isEmpty();
         assertThat(rollingUpdate
-                        .next(false, false, Set.of(), groups, SoleCopies.none())
+                        .next(false, false, Set.of(), groups, NO_SOLE_COPIES)
                         .steps())
                 .as("something is to be done about it")
                 .isEmpty();
         assertThat(rollingUpdate
-                        .next(true, false, Set.of(), List.of(line("shop-1")), SoleCopies.none())
+                        .next(true, false, Set.of(), List.of(line("shop-1")), NO_SOLE_COPIES)
                         .steps())
                 .as("it is the primary")
                 .isEmpty();
         RollingSet two = with(data, broken(pod("shop", 2, false), null));
         assertThat(new RollingUpdate(RollingSet.none(), two)
-                        .next(true, false, Set.of(), groups, SoleCopies.none())
+                        .next(true, false, Set.of(), groups, NO_SOLE_COPIES)
                         .steps())
                 .isEmpty();
     }

@@ -38,7 +38,7 @@ class TemplateRollbackTest {
     }
 
     private String apply(String image, RolloutProgress progress, String approved) {
-        actual = Optional.of(TemplateRollback.decide(wanted(image), actual, progress, approved));
+        actual = Optional.of(TemplateRollback.decide(wanted(image), actual, progress, approved, false));
         return image(actual.get());
     }
 

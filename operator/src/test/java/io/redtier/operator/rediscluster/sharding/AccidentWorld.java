@@ -12,6 +12,8 @@ import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.rollout.RollingSet;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
@@ -193,7 +195,10 @@ final class AccidentWorld {
                 .map(server -> "shop-" + server.ordinal)
                 .collect(Collectors.toSet());
         return ClusterState.of(
-                Optional.empty(), Rollout.none(), observation, new ClusterPods(List.of(), 0, List.of(), ready));
+                Optional.empty(),
+                new Rollout(new RollingUpdate(RollingSet.none(), RollingSet.none()), false, Optional.empty(), false),
+                observation,
+                new ClusterPods(List.of(), 0, List.of(), ready));
     }
 
     /**

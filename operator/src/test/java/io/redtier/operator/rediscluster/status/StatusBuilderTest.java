@@ -25,12 +25,15 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.KubernetesFaults;
 import io.redtier.operator.rediscluster.observation.SwitchoverRequests;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.rollout.RollingSet;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.status.ClusterEvents.NewEvent;
@@ -331,7 +334,13 @@ class StatusBuilderTest {
 
     private ClusterState found(ClusterView view, Set<String> ready, Optional<BlockingError> error) {
         return new ClusterState(
-                error, Rollout.none(), ClusterObservation.of(cluster, view, 3), ready, Optional.empty(), barrier);
+                error,
+                new Rollout(new RollingUpdate(RollingSet.none(), RollingSet.none()), false, Optional.empty(), false),
+                ClusterObservation.of(cluster, view, 3),
+                ready,
+                Optional.empty(),
+                barrier,
+                KubernetesFaults.NONE);
     }
 
     private static String ready(RedisClusterStatus status) {

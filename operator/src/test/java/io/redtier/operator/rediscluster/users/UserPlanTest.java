@@ -6,6 +6,7 @@ import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -61,8 +62,8 @@ class UserPlanTest {
 
     @Test
     void oneOfWhichNobodyKnowsWhatItIsToBeStaysInTheFile() {
-        UserPlan plan =
-                new UserPlan(PLAN.internal(), new SpecUsers(List.of(), Set.of("reports"), List.of()), List.of(), "");
+        UserPlan plan = new UserPlan(
+                PLAN.internal(), new SpecUsers(List.of(), Set.of("reports"), List.of()), List.of(), "", Map.of());
 
         assertThat(plan.dataNodesFile(Set.of(), line -> false, REPORTS.line()).lines())
                 .contains(REPORTS.line());
@@ -74,7 +75,7 @@ class UserPlanTest {
     @Test
     void nodesStartWithThoseCommandsOfWorkloadsThatAllOfThemHave() {
         AclUser workload = workload("catalog");
-        UserPlan plan = new UserPlan(PLAN.internal(), PLAN.given(), List.of(workload), "");
+        UserPlan plan = new UserPlan(PLAN.internal(), PLAN.given(), List.of(workload), "", Map.of());
 
         assertThat(plan.dataNodesFile(Set.of("hexpire", "unheard-of"), workload.line()::equals, ""))
                 .as("a node has taken it with other commands")
@@ -86,7 +87,7 @@ class UserPlanTest {
     void theFileStaysSmallEnoughForASecret() {
         List<AclUser> workloads =
                 IntStream.range(0, 800).mapToObj(i -> workload("app-" + i)).toList();
-        UserPlan plan = new UserPlan(PLAN.internal(), PLAN.given(), workloads, "");
+        UserPlan plan = new UserPlan(PLAN.internal(), PLAN.given(), workloads, "", Map.of());
 
         String file = plan.dataNodesFile(Set.of(), line -> true, "");
 
@@ -102,7 +103,7 @@ class UserPlanTest {
 
     @Test
     void sentinelsTellEveryClientWhoThePrimaryIsAndNothingOfKeys() {
-        UserPlan plan = new UserPlan(PLAN.internal(), PLAN.given(), List.of(WORKLOAD), "");
+        UserPlan plan = new UserPlan(PLAN.internal(), PLAN.given(), List.of(WORKLOAD), "", Map.of());
 
         assertThat(plan.onSentinels().users())
                 .filteredOn(user -> List.of("reports", WORKLOAD.name()).contains(user.name()))

@@ -6,6 +6,7 @@ import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,7 +29,8 @@ public final class UserPlans {
                 internal,
                 new SpecUsers(List.of(given), Set.of(), List.of()),
                 List.of(ClientUser.withPassword(CLIENT_PASSWORD)),
-                AclUser.hash(defaultPassword));
+                AclUser.hash(defaultPassword),
+                Map.of());
     }
 
     /** A user as {@code spec.auth.users} makes it. */

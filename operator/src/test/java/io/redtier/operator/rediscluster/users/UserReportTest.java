@@ -75,7 +75,8 @@ class UserReportTest {
                 PLAN.internal(),
                 new SpecUsers(List.of(), Set.of("a"), List.of(new Problem(UsersApplied.SECRET_MISSING, "create it"))),
                 List.of(),
-                "");
+                "",
+                Map.of());
 
         assertThat(UserReport.condition(plan, PODS, List.of(), true))
                 .isEqualTo(

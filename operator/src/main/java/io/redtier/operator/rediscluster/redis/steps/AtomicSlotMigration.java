@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.operator.rediscluster.redis.ReplicationKey;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import io.redtier.runtime.thread.Sleep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -143,11 +144,8 @@ final class AtomicSlotMigration {
     private Optional<Migration> awaitNo(Predicate<Migration> unfinished) {
         Optional<Migration> last = last();
         while (last.filter(unfinished).isPresent() && System.nanoTime() < end) {
-            try {
-                Thread.sleep(LOOK_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new JedisException("interrupted", e);
+            if (!Sleep.forMillis(LOOK_MILLIS)) {
+                throw new JedisException("interrupted");
             }
             last = last();
         }

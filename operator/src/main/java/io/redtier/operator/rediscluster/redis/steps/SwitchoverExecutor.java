@@ -8,6 +8,7 @@ import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.SentinelEntry;
+import io.redtier.runtime.thread.Sleep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
@@ -224,11 +225,8 @@ public class SwitchoverExecutor {
             if (System.nanoTime() > end) {
                 throw new JedisException(failure);
             }
-            try {
-                Thread.sleep(LOOK_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new JedisException("interrupted", e);
+            if (!Sleep.forMillis(LOOK_MILLIS)) {
+                throw new JedisException("interrupted");
             }
         }
     }

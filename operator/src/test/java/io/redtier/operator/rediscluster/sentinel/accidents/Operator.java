@@ -7,6 +7,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RecordedEpoch;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.KubernetesFaults;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -119,7 +120,8 @@ final class Operator {
         found.nodes().stream().filter(NodeView::isPrimary).forEach(node -> tier.ledger.observe(pod(node)));
         Set<String> ready =
                 found.nodes().stream().filter(NodeView::isUp).map(NodeView::pod).collect(Collectors.toSet());
-        state = new ClusterState(Optional.empty(), null, found, ready, Optional.empty(), Optional.empty());
+        state = new ClusterState(
+                Optional.empty(), null, found, ready, Optional.empty(), Optional.empty(), KubernetesFaults.NONE);
         tier.size = found.topology().dataPods();
         found.nodes().stream()
                 .filter(NodeView::isUp)
