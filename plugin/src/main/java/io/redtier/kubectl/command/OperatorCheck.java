@@ -121,7 +121,9 @@ final class OperatorCheck {
         Verdict verdict = LeaseWatch.of(first, first, Duration.ZERO, Instant.now());
         while (verdict == Verdict.UNDECIDED) {
             waited = true;
-            pause();
+            if (!Sleep.forMillis(POLL_MILLIS)) {
+                throw new PluginFailure(ExitCode.FAILED, "interrupted");
+            }
             Duration watched = Duration.ofNanos(System.nanoTime() - start);
             verdict = LeaseWatch.of(first, read(namespace, name), watched, Instant.now());
         }
@@ -136,11 +138,5 @@ final class OperatorCheck {
 
     private JsonNode read(String namespace, String name) {
         return kubectl.inNamespace(namespace).find(LEASES, name).orElse(MissingNode.getInstance());
-    }
-
-    private static void pause() {
-        if (!Sleep.forMillis(POLL_MILLIS)) {
-            throw new PluginFailure(ExitCode.FAILED, "interrupted");
-        }
     }
 }

@@ -35,12 +35,8 @@ public final class ObservedNodeConfig {
     /**
      * @param names of the directives to ask for; may be empty
      * @param users whether to ask for users, too, and for the directives of replication
+     * @param load whether to ask data nodes how busy they are, too
      */
-    public ObservedNodeConfig(Collection<String> names, boolean users) {
-        this(names, users, false);
-    }
-
-    /** @param load whether to ask data nodes how busy they are, too */
     public ObservedNodeConfig(Collection<String> names, boolean users, boolean load) {
         Set<String> all = new LinkedHashSet<>(names);
         if (users) {

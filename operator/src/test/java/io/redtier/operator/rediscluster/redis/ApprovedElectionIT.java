@@ -180,7 +180,7 @@ class ApprovedElectionIT {
     }
 
     private ClusterView view() {
-        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), false);
+        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), false, false);
         return observer.observe(credentials, pods.refs(false), pods.refs(true), lastPrimary, "", readings)
                 .withRecorded(recorded);
     }

@@ -279,7 +279,12 @@ class BusyNodeIT {
 
     private NodeView look(TopologyObserver from) {
         return from.observe(
-                        credentials, pods.refs(false), List.of(), NODE, "", new ObservedNodeConfig(List.of(), false))
+                        credentials,
+                        pods.refs(false),
+                        List.of(),
+                        NODE,
+                        "",
+                        new ObservedNodeConfig(List.of(), false, false))
                 .nodes()
                 .get(0);
     }

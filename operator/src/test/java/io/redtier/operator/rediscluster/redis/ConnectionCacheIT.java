@@ -85,7 +85,7 @@ class ConnectionCacheIT {
                 pods.refs(true),
                 "",
                 "",
-                new ObservedNodeConfig(List.of("maxmemory"), true));
+                new ObservedNodeConfig(List.of("maxmemory"), true, false));
     }
 
     private static boolean answer(ClusterView view) {

@@ -171,7 +171,12 @@ class DamagedAofIT {
 
     private NodeView observe() {
         return observer.observe(
-                        credentials, pods.refs(false), List.of(), "", "", new ObservedNodeConfig(List.of(), false))
+                        credentials,
+                        pods.refs(false),
+                        List.of(),
+                        "",
+                        "",
+                        new ObservedNodeConfig(List.of(), false, false))
                 .nodes()
                 .get(0);
     }

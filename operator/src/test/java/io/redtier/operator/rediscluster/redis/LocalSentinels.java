@@ -74,12 +74,17 @@ final class LocalSentinels implements AutoCloseable {
     /** Queries all pods, as the operator does. */
     ClusterView observe() {
         return observer.observe(
-                credentials, pods.refs(false), pods.refs(true), primary, "", new ObservedNodeConfig(List.of(), false));
+                credentials,
+                pods.refs(false),
+                pods.refs(true),
+                primary,
+                "",
+                new ObservedNodeConfig(List.of(), false, false));
     }
 
     /** Sets a directive on the Redis nodes where it differs, as the operator does. */
     void synchronize(String directive, String value) {
-        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(directive), false);
+        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(directive), false, false);
         ClusterView view = observer.observe(credentials, pods.refs(false), pods.refs(true), primary, "", readings);
         new LiveConfigSync(new ClusterMemory(), new ConfigWriter(connections))
                 .apply(credentials, view.nodes(), readings, Map.of(directive, value));

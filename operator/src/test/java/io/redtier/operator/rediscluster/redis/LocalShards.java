@@ -114,7 +114,7 @@ public final class LocalShards implements AutoCloseable {
     }
 
     public ShardsView view() {
-        return observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false));
+        return observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false));
     }
 
     public ShardNode node(String pod) {

@@ -217,7 +217,7 @@ class PlaceholdersIT {
     private ClusterObservation observe() {
         return ShardedObservation.of(
                 cluster,
-                observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false)),
+                observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false)),
                 ClusterSpec.dataPods(cluster),
                 false);
     }

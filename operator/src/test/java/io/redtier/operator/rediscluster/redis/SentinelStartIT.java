@@ -96,7 +96,7 @@ class SentinelStartIT {
     }
 
     private SentinelView observe(LocalPods pods) {
-        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), false);
+        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), false, false);
         return await("the sentinel answers")
                 .atMost(Duration.ofMinutes(1))
                 .until(

@@ -80,18 +80,16 @@ class ShardGateIT {
         }
         attach(REPLICA, "shop-0");
         until(
-                "everybody knows everybody's slots and serves its own",
-                () ->
-                        observer
-                                .observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false))
-                                .nodes()
-                                .stream()
-                                .allMatch(node -> node.vitals().stateOk()
-                                        && node.entries().size() == 4
-                                        && node.entries().stream()
-                                                .map(ClusterNodesEntry::slots)
-                                                .reduce(Slots.NONE, Slots::and)
-                                                .equals(Slots.ALL)));
+                "everybody knows everybody's slots and serves its own", () -> observer
+                        .observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false))
+                        .nodes()
+                        .stream()
+                        .allMatch(node -> node.vitals().stateOk()
+                                && node.entries().size() == 4
+                                && node.entries().stream()
+                                        .map(ClusterNodesEntry::slots)
+                                        .reduce(Slots.NONE, Slots::and)
+                                        .equals(Slots.ALL)));
         try (Jedis jedis = open("shop-0")) {
             jedis.set("b", "in slot 3300");
             assertThat(jedis.waitReplicas(1, 20_000)).isEqualTo(1);
@@ -207,7 +205,7 @@ class ShardGateIT {
 
     private ShardNode node(String pod) {
         return observer
-                .observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false))
+                .observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false))
                 .nodes()
                 .stream()
                 .filter(node -> node.pod().equals(pod))

@@ -84,6 +84,6 @@ class SilentNodesIT {
                 List.of(),
                 "",
                 "",
-                new ObservedNodeConfig(List.of(), false));
+                new ObservedNodeConfig(List.of(), false, false));
     }
 }

@@ -132,7 +132,7 @@ class TopologyIT {
                         List.of(),
                         lastPrimary,
                         "",
-                        new ObservedNodeConfig(List.of(), false))
+                        new ObservedNodeConfig(List.of(), false, false))
                 .nodes()
                 .stream()
                 .anyMatch(node -> node.pod().equals(replica) && node.state() == NodeView.State.LOADING));
@@ -190,7 +190,7 @@ class TopologyIT {
                             pods.refs(true),
                             lastPrimary,
                             "",
-                            new ObservedNodeConfig(List.of(), false));
+                            new ObservedNodeConfig(List.of(), false, false));
                     Plan plan = Planner.plan(view, ClusterSpec.topology(cluster));
                     boolean failed = false;
                     for (Step step : plan.steps()) {

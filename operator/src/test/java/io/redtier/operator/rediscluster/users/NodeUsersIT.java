@@ -233,7 +233,7 @@ class NodeUsersIT {
                 new ClusterCredentials(
                         "shop", uid(), "shop", Optional.of(LocalPods.PASSWORD), Optional.of(replaced.internal())),
                 memory,
-                new ObservedNodeConfig(List.of(), true),
+                new ObservedNodeConfig(List.of(), true, false),
                 user -> true);
 
         assertThat(changes(apply(replaced))).isEmpty(); // by the operator's own user
@@ -260,7 +260,7 @@ class NodeUsersIT {
     }
 
     private List<Result> apply(UserPlan plan) {
-        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), true);
+        ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), true, false);
         observer.observe(access(plan), pods.refs(false), pods.refs(true), "", "", readings);
         return users.apply(
                 plan, pods.refs(false), pods.refs(true), access(plan), memory, readings, user -> !made.contains(user));

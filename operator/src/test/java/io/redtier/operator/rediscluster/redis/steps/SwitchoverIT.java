@@ -321,6 +321,11 @@ class SwitchoverIT {
 
     private ClusterView view() {
         return observer.observe(
-                credentials, pods.refs(false), pods.refs(true), "shop-0", "", new ObservedNodeConfig(List.of(), false));
+                credentials,
+                pods.refs(false),
+                pods.refs(true),
+                "shop-0",
+                "",
+                new ObservedNodeConfig(List.of(), false, false));
     }
 }
