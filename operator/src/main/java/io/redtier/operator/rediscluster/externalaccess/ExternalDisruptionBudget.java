@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.externalaccess;
 
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -17,13 +16,9 @@ public class ExternalDisruptionBudget extends SpecifiedResource<PodDisruptionBud
     }
 
     public static PodDisruptionBudget desired(RedisCluster cluster) {
-        return new PodDisruptionBudgetBuilder(
-                        DisruptionBudgets.budget(cluster, ClusterNames.external(cluster), ExternalGateway.COMPONENT, 1))
-                .editSpec()
-                .withNewSelector()
-                .withMatchLabels(ExternalGateway.selector(cluster))
-                .endSelector()
-                .endSpec()
-                .build();
+        PodDisruptionBudget budget =
+                DisruptionBudgets.budget(cluster, ClusterNames.external(cluster), ExternalGateway.COMPONENT, 1);
+        budget.getSpec().getSelector().setMatchLabels(ExternalGateway.selector(cluster));
+        return budget;
     }
 }

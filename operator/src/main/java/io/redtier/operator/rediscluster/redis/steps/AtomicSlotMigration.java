@@ -2,7 +2,6 @@ package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.operator.rediscluster.redis.ReplicationKey;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
-import io.redtier.runtime.thread.Sleep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,8 +143,11 @@ final class AtomicSlotMigration {
     private Optional<Migration> awaitNo(Predicate<Migration> unfinished) {
         Optional<Migration> last = last();
         while (last.filter(unfinished).isPresent() && System.nanoTime() < end) {
-            if (!Sleep.forMillis(LOOK_MILLIS)) {
-                throw new JedisException("interrupted");
+            try {
+                Thread.sleep(LOOK_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new JedisException("interrupted", e);
             }
             last = last();
         }

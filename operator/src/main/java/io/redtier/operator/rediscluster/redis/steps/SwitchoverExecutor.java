@@ -8,7 +8,6 @@ import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.SentinelEntry;
-import io.redtier.runtime.thread.Sleep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
@@ -225,8 +224,11 @@ public class SwitchoverExecutor {
             if (System.nanoTime() > end) {
                 throw new JedisException(failure);
             }
-            if (!Sleep.forMillis(LOOK_MILLIS)) {
-                throw new JedisException("interrupted");
+            try {
+                Thread.sleep(LOOK_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new JedisException("interrupted", e);
             }
         }
     }
