@@ -32,7 +32,7 @@ final class Overview implements AutoCloseable {
     private static final String PATH = "/limited/";
     private static final String BARE = "sidecar without policies";
     private static final Effort THROUGHPUT = new Effort(Duration.ofMillis(250), 31, Duration.ofMillis(300));
-    private static final Effort CACHED = new Effort(Duration.ofMillis(200), 15, Duration.ofMillis(300));
+    private static final Effort CACHED = new Effort(Duration.ofMillis(200), 41, Duration.ofMillis(200));
     private static final Effort LATENCY = new Effort(Duration.ofSeconds(2), 3, Duration.ofSeconds(1));
 
     private final Report report;
@@ -96,20 +96,16 @@ final class Overview implements AutoCloseable {
 
     /** Runs last, because cached responses change the memory and the compiled code of a sidecar. */
     private void compareCached(Server sidecar, Server former) {
-        Map<String, Contest> contests = new LinkedHashMap<>();
         for (String path : List.of("/cached/", "/near/")) {
             Operation ours = open(sidecar, path);
             Operation theirs = open(former, path);
-            JitWarmUp.run(sidecar, ours);
-            JitWarmUp.run(former, theirs);
-            contests.put(
-                    path.equals("/near/") ? "sidecar-near-cached-baseline" : "sidecar-cached-baseline",
-                    new Contest("limited and " + path, THREADS).with(OFF, ours).with(BASELINE, theirs));
-        }
-        contests.forEach((row, contest) -> {
-            report.raw(contest.run(CACHED));
+            // Together, because the near cache of an idle sidecar expires, and refilling it triggers compilations.
+            JitWarmUp.run(List.of(sidecar.pid(), former.pid()), List.of(ours, theirs), Duration.ofMinutes(2));
+            Contest contest = new Contest("limited and " + path, THREADS);
+            report.raw(contest.with(OFF, ours).with(BASELINE, theirs).run(CACHED));
+            String row = path.equals("/near/") ? "sidecar-near-cached-baseline" : "sidecar-cached-baseline";
             report.add(row, contest, OFF, BASELINE, OF_BASELINE);
-        });
+        }
     }
 
     private Contest compare(Map<String, Server> sidecars) {
