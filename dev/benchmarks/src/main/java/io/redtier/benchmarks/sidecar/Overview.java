@@ -99,7 +99,7 @@ final class Overview implements AutoCloseable {
         for (String path : List.of("/cached/", "/near/")) {
             Operation ours = open(sidecar, path);
             Operation theirs = open(former, path);
-            // Together, because the near cache of an idle sidecar expires, and refilling it triggers compilations.
+            // Together, so that both have the same load and cache entries of the same age before the comparison.
             JitWarmUp.run(List.of(sidecar.pid(), former.pid()), List.of(ours, theirs), Duration.ofMinutes(2));
             Contest contest = new Contest("limited and " + path, THREADS);
             report.raw(contest.with(OFF, ours).with(BASELINE, theirs).run(CACHED));
