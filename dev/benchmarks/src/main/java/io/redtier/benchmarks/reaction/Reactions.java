@@ -64,7 +64,7 @@ final class Reactions {
         figures.add(
                 Figure.reported(name + ", slowest", sorted.get(all.size() - 1).time() / MILLI, "ms"));
         figures.add(Figure.reported(
-                name + ", processor time of the operator",
+                name + ", CPU time of the operator",
                 all.stream().mapToLong(Reaction::work).average().orElseThrow() / MILLI,
                 "ms"));
     }
