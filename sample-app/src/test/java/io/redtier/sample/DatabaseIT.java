@@ -111,13 +111,18 @@ class DatabaseIT {
 
     @Test
     void aFullPoolRaisesTheAlarmAndTurnsAwayOnlyWhatNeedsTheDatabase() throws SQLException {
-        get(70).then().statusCode(200);
         List<Connection> taken = new ArrayList<>();
         try {
-            for (int i = 0;
-                    i < pool.getConfiguration().connectionPoolConfiguration().maxSize();
-                    i++) {
-                taken.add(pool.getConnection());
+            try (var timeout = new ExtendedPoolTimeout()) {
+                get(70).then().statusCode(200);
+                for (int i = 0;
+                        i
+                                < pool.getConfiguration()
+                                        .connectionPoolConfiguration()
+                                        .maxSize();
+                        i++) {
+                    taken.add(pool.getConnection());
+                }
             }
             get(71).then()
                     .statusCode(503)
@@ -139,7 +144,9 @@ class DatabaseIT {
     @Test
     void withoutADatabaseAReadIsTriedAgainAndWhatIsCachedIsServed() {
         assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
-        get(72).then().statusCode(200);
+        try (var timeout = new ExtendedPoolTimeout()) {
+            get(72).then().statusCode(200);
+        }
         double before = repeats();
         proxy.kill();
         try {
@@ -154,7 +161,9 @@ class DatabaseIT {
             proxy.restart();
         }
         // At once: no connection to the server that is gone is left in the pool.
-        get(73).then().statusCode(200);
+        try (var timeout = new ExtendedPoolTimeout()) {
+            get(73).then().statusCode(200);
+        }
     }
 
     @Test

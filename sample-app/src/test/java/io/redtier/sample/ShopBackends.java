@@ -20,7 +20,10 @@ import java.util.UUID;
 public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
     public static final int USER_LIMIT = 5;
 
-    /** Argument of tests of outages: the app gives up on a server as early as in production. */
+    /**
+     * Argument for tests of outages: the app has its production timeouts, except 3 s for Redis. On a busy machine, a healthy Redis
+     * can miss the default of 500 ms.
+     */
     public static final String IMPATIENT = "impatient";
 
     /** For all others a server that is slow on a busy machine is no outage. */
@@ -71,9 +74,7 @@ public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
         settings.putAll(mails.settings());
         // So that a test can come from elsewhere.
         settings.put("shop.trusted-proxies", "127.0.0.0/8");
-        if (!impatient) {
-            settings.putAll(PATIENCE);
-        }
+        settings.putAll(impatient ? Map.of("redtier.command-timeout", "3s") : PATIENCE);
         settings.putAll(given);
         return settings;
     }

@@ -3,7 +3,6 @@ package io.redtier.sample.odd;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.hamcrest.Matchers.lessThan;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -12,6 +11,7 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.sample.ConcurrentCalls;
+import io.redtier.sample.ExtendedPoolTimeout;
 import io.redtier.sample.PoolingProxy;
 import io.redtier.sample.RedisServer;
 import io.redtier.sample.ShopBackends;
@@ -71,6 +71,12 @@ class OutagesIT {
     @BeforeEach
     void settleIn() {
         ShopBackends.awaitConnected();
+        try (var timeout = new ExtendedPoolTimeout()) {
+            useTheShop();
+        }
+    }
+
+    private void useTheShop() {
         ann = Neighbour.withThingsOfHisOwn();
         campaign = sent(ShopUser.anybody()
                         .body(Map.of("subject", "Tea", "text", "Hello"))
@@ -92,7 +98,7 @@ class OutagesIT {
     }
 
     private static Response sent(Response answer) {
-        answer.then().statusCode(lessThan(300));
+        assertThat(answer.statusCode()).as(answer::asString).isLessThan(300);
         return answer;
     }
 
