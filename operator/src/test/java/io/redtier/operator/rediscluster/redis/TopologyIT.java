@@ -72,6 +72,7 @@ class TopologyIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void sentinelsFailOverAndTheKilledPrimaryComesBackAsReplicaWithoutWipingAnybody() throws IOException {
         startAll(Specs.sentinel());
         assertThat(lastPrimary).isEqualTo("shop-0");
@@ -146,6 +147,7 @@ class TopologyIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void allPodsOnNewAddressesFindEachOtherAgainAndKeepTheirData() throws IOException {
         startAll(Specs.persistent());
         write(lastPrimary, "order", "42");

@@ -23,10 +23,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.params.MigrateParams;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
@@ -44,7 +47,13 @@ class SlotMovesIT {
     void form() throws IOException {
         shards = new LocalShards(directory, "c1");
         try (RedisClusterClient client = shards.client()) {
-            IntStream.range(0, KEYS).forEach(i -> client.set("key-" + i, "value-" + i));
+            try (ClusterPipeline pipeline = client.pipelined()) {
+                List<Response<String>> replies = IntStream.range(0, KEYS)
+                        .mapToObj(i -> pipeline.set("key-" + i, "value-" + i))
+                        .toList();
+                pipeline.sync();
+                assertThat(replies).extracting(Response::get).containsOnly("OK");
+            }
             client.rpush(
                     "{large}",
                     IntStream.range(0, 5000).mapToObj(i -> "element-" + i).toArray(String[]::new));
@@ -295,12 +304,22 @@ class SlotMovesIT {
     }
 
     private void assertEveryKeyIsThere() {
-        try (RedisClusterClient client = shards.client()) {
-            List<String> missing = IntStream.range(0, KEYS)
-                    .mapToObj(i -> "key-" + i)
-                    .filter(key -> !key.replace("key", "value").equals(client.get(key)))
+        try (RedisClusterClient client = shards.client();
+                ClusterPipeline pipeline = client.pipelined()) {
+            List<Response<String>> replies = IntStream.range(0, KEYS)
+                    .mapToObj(i -> pipeline.get("key-" + i))
                     .toList();
-            assertThat(missing).isEmpty();
+            pipeline.sync();
+            for (int i = 0; i < KEYS; i++) {
+                String value;
+                try {
+                    value = replies.get(i).get();
+                } catch (JedisRedirectionException e) {
+                    // A pipeline does not follow redirections.
+                    value = client.get("key-" + i);
+                }
+                assertThat(value).isEqualTo("value-" + i);
+            }
             assertThat(client.llen("{large}")).isEqualTo(5000);
         }
     }
