@@ -23,9 +23,6 @@ public final class IdleBenchmark implements Callable<Integer> {
     private static final double GOAL_OPERATOR_CORES = 0.2;
     private static final double GOAL_PERCENT_PER_NODE = 0.3;
 
-    /** Hundreds of pods that start simultaneously would overload a small machine. */
-    private static final int BATCH = 40;
-
     private static final int ROUND_TRIP_SECONDS = 30;
     /** Each node is asked so often. */
     private static final int LOOK_SECONDS = 3;
@@ -71,9 +68,7 @@ public final class IdleBenchmark implements Callable<Integer> {
             clusters = new ManyClusters(operator);
             operator.start();
             clusters.prepare(size);
-            for (int from = 0; from < size; from += BATCH) {
-                clusters.create(from, Math.min(size, from + BATCH));
-            }
+            clusters.create(0, size);
             for (int number = 0; number < EXPORTERS; number++) {
                 clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
             }
