@@ -53,9 +53,11 @@
     <!-- Where the sources are; a release says so. -->
     <repository.address />
     <!-- Of the JVMs of tests, which start often and live for a minute: what is compiled at length is never worth it. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing</argLine>
-    <!-- How many classes of integration tests run at once: they mostly wait for servers of their own. -->
-    <it.forks>2</it.forks>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing ${test.keystores}</argLine>
+    <!-- Each TLS endpoint of a test encrypts its throwaway key in memory, by default with 10,000 iterations. -->
+    <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1</test.keystores>
+    <!-- The number of JVMs for integration tests. Each repeats the warm-up, so only modules whose tests mostly wait have more. -->
+    <it.forks>1</it.forks>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- To try something out: -Dmaven.compiler.failOnWarning=false. What is an error below fails all the same. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>

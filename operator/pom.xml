@@ -13,9 +13,9 @@
   <properties>
     <!-- Nodes and pods of one observation are compared as the very objects that they are. -->
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
-    <unit.forks>3</unit.forks>
+    <unit.forks>2</unit.forks>
     <!-- One for each suite. -->
-    <it.forks>6</it.forks>
+    <it.forks>5</it.forks>
   </properties>
 
   <dependencies>
@@ -141,6 +141,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Only integration tests start Quarkus. Its JUnit listeners cost each JVM about five CPU seconds. -->
+          <classpathDependencyExcludes>
+            <exclude>io.quarkus:quarkus-junit</exclude>
+            <exclude>io.quarkus:quarkus-junit-config</exclude>
+          </classpathDependencyExcludes>
           <!-- Those with an API server mock start the whole operator, each class anew. -->
           <forkCount>${unit.forks}</forkCount>
           <runOrder>alphabetical</runOrder>

@@ -196,6 +196,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Only integration tests start Quarkus. Its JUnit listeners cost each JVM about five CPU seconds. -->
+          <classpathDependencyExcludes>
+            <exclude>io.quarkus:quarkus-junit</exclude>
+            <exclude>io.quarkus:quarkus-junit-config</exclude>
+          </classpathDependencyExcludes>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>

@@ -10,6 +10,10 @@
   <name>Redtier sidecar</name>
   <description>A reverse proxy that applies policies in front of an app in any language</description>
 
+  <properties>
+    <it.forks>2</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.redtier</groupId>

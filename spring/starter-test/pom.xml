@@ -11,11 +11,6 @@
   <name>Redtier Spring Boot test starter</name>
   <description>Tests of Spring Boot applications with Redtier, without a Redis server</description>
 
-  <properties>
-    <!-- These tests do not wait, so a second JVM would only repeat the start of Spring. -->
-    <it.forks>1</it.forks>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <!-- For tests. The parent's Quarkus BOM manages an older one than Spring Boot's Hibernate needs. -->

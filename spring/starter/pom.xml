@@ -11,11 +11,6 @@
   <name>Redtier Spring Boot starter</name>
   <description>Caches, locks and rate limits of Redtier's policies in Spring Boot 3.5 and 4</description>
 
-  <properties>
-    <!-- These tests do not wait, so a second JVM would only repeat the start of Spring. -->
-    <it.forks>1</it.forks>
-  </properties>
-
   <!-- Compiled with the older Spring Boot, and tested with both: with the newer one in spring/starter-test. -->
   <dependencyManagement>
     <dependencies>
@@ -261,4 +256,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- starter-test runs all these tests on Spring Boot 4. On Spring Boot 3, only the full suite runs all of them. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>chaos.tier</name>
+          <value>!full</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes combine.self="override">
+                <include>**/HttpContractIT.java</include>
+                <include>**/SpringCacheIT.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -6,8 +6,8 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The integration tests of {@code ./redtier test} run as six suites of similar length, all at the same time. The classes of a suite
- * share what the first of them starts. Each class belongs to exactly one suite, by its package, its tags and its name. This suite
+ * The integration tests of {@code ./redtier test} run as five suites of similar length, all at the same time. The classes of a suite
+ * share what the first of them starts. Each class belongs to exactly one suite, by its package and its name. This suite
  * has the chaos tests, which share one arena.
  */
 @Suite

@@ -80,7 +80,7 @@ class ListedMetricsTest {
     private static Set<String> listed() {
         try {
             String section = Files.readString(Path.of("../docs/metrics.md"))
-                    .replaceAll("(?s).*\n## Library and sidecar\n|\n## .*", "");
+                    .replaceAll("(?s)\\A.*\n## Library and sidecar\n|\n## .*", "");
             return names(ROW, section);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -7,7 +7,6 @@ import io.redtier.runtime.testing.Tier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** docs/add-redtier.md does what it says: its files are pasted into an empty folder, and its commands are run. */
 @Timeout(300)
@@ -50,13 +49,9 @@ class AddRedtierPageIT {
                         "lamp 42 LOADED, allowed: true", "lamp 42 HIT, allowed: true", "lamp 42 HIT, allowed: false");
     }
 
-    /** The starter's own tests run on both versions. */
-    static Stream<String> springBootVersions() {
-        return Tier.isFull() ? Stream.of("4.2.1", "3.5.16") : Stream.of("4.2.1");
-    }
-
     @ParameterizedTest
-    @MethodSource("springBootVersions")
+    @ValueSource(strings = {"4.2.1", "3.5.16"})
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void springBoot(String version) throws Exception {
         PageApp shop = app("Spring Boot");
         shop.replace("pom.xml", "<version>4.2.1</version>", "<version>" + version + "</version>");

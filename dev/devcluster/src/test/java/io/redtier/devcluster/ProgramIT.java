@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program as a person starts and stops it. */
@@ -76,6 +77,7 @@ class ProgramIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void killedItTakesItsContainersWithIt() throws Exception {
         Process program = start("up", "--dir", folder.resolve("state").toString());
         List<ProcessHandle> containers = runAPod(program);

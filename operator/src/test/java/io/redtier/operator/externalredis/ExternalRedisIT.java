@@ -101,6 +101,7 @@ class ExternalRedisIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void allHaveTheGivenLoginWhereTheServerTakesNoUsers() throws IOException {
         RedisProcess redis = servers.redis();
         try (Jedis jedis = redis.connect()) {

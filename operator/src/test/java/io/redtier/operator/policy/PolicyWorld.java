@@ -52,6 +52,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -182,6 +183,14 @@ public final class PolicyWorld implements AutoCloseable {
         return started;
     }
 
+    /** The SDK leaves its scheduler running, whose thread wakes every 10 ms. */
+    private void stopOperator() {
+        ExecutorService scheduler =
+                operator.getConfigurationService().getExecutorServiceManager().scheduledExecutorService();
+        operator.stop();
+        scheduler.shutdownNow();
+    }
+
     /** Another operator takes over, which knows only what the API server has. */
     void restartOperator() {
         restartOperator(() -> {});
@@ -189,7 +198,7 @@ public final class PolicyWorld implements AutoCloseable {
 
     /** The same when something happens while there is none. */
     void restartOperator(Runnable meanwhile) {
-        operator.stop();
+        stopOperator();
         meanwhile.run();
         operator = start(operatorClient.client());
     }
@@ -386,7 +395,7 @@ public final class PolicyWorld implements AutoCloseable {
 
     @Override
     public void close() {
-        operator.stop();
+        stopOperator();
         assertEventsAreShort();
         operatorClient.close();
         cluster.close();

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import java.io.IOException;
@@ -19,6 +20,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** The operator's client of the API server, with the rights that the chart grants; notes what it is used for. */
 final class RecordingClient implements AutoCloseable {
 
+    /** Shared, because each new one inspects the model classes again. */
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+
     private final KubernetesClient client;
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final List<String> readsOfAllSecrets = new CopyOnWriteArrayList<>();
@@ -28,6 +32,7 @@ final class RecordingClient implements AutoCloseable {
     RecordingClient(EmbeddedCluster cluster) {
         try {
             client = new KubernetesClientBuilder()
+                    .withKubernetesSerialization(SERIALIZATION)
                     .withConfig(operatorConfig(cluster))
                     .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("writes", new Interceptor() {
                         @Override

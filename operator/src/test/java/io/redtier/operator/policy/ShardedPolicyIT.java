@@ -17,6 +17,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Lookup;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -57,6 +59,7 @@ class ShardedPolicyIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void anInstanceTakesItsPolicyAndTheChangesOfIt() throws IOException {
         apply("""
                 apiVersion: v1

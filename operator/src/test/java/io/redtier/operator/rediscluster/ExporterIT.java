@@ -93,6 +93,7 @@ class ExporterIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void itVerifiesRedisAndFollowsItsPasswords() {
         String spec = SPEC + "tls: {enabled: true}\nexporter: {enabled: true}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "exported-tls", spec)) {

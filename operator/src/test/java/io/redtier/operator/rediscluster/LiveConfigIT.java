@@ -11,9 +11,11 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -133,6 +135,7 @@ class LiveConfigIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void whatOnlyAStartTakesUpRestartsThePodsAndIsTakenBackWhenTheyDoNotStart() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "start", STANDALONE.formatted(""))) {
             shop.awaitHealthy();

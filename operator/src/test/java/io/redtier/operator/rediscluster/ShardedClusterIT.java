@@ -11,12 +11,14 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -123,6 +125,7 @@ class ShardedClusterIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void allPodsDeletedAtOnceComeBackOnNewAddressesWithTheirData() {
         String persistent = SPEC + "persistence: {mode: AppendOnly, size: 100Mi, reclaimPolicy: Delete}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "reshuffled", persistent)) {

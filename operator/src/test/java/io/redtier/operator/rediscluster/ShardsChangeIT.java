@@ -9,11 +9,13 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -63,6 +65,7 @@ class ShardsChangeIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void podsThatFindNoMachineCanBeTakenBackThoughDataIsOnDisk() {
         kubernetes.client().resource("""
                         apiVersion: storage.k8s.io/v1

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
@@ -46,10 +45,14 @@ class TlsIT {
         ChartRights.assertSufficient(kubernetes);
     }
 
+    static Stream<String> encryptedModes() {
+        return Tier.isFull() ? Stream.of("Standalone", "Sentinel", "Cluster") : Stream.of("Sentinel");
+    }
+
     @ParameterizedTest
-    @CsvSource({"Standalone, 7.0", "Sentinel, 7.0", "Cluster, 7.0"})
-    void oneLineOfSpecEncryptsAllConnections(String mode, String version) {
-        String spec = SPECS.get(mode) + "version: \"" + version + "\"\ntls: {enabled: true}\n";
+    @MethodSource("encryptedModes")
+    void oneLineOfSpecEncryptsAllConnections(String mode) {
+        String spec = SPECS.get(mode) + "version: \"7.0\"\ntls: {enabled: true}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "tls-" + mode.toLowerCase(Locale.ROOT), spec)) {
             shop.awaitHealthy();
             Map<String, String> binding = shop.binding();
@@ -124,7 +127,12 @@ class TlsIT {
                                         .noneMatch(volume -> volume.getName().equals("tls")));
                 shop.awaitHealthy();
                 writer.awaitProgress();
-                writer.assertNothingLostAndNoErrors();
+                if (mode.equals("Standalone")) {
+                    // Nothing serves while the only pod restarts, and the machine's load decides how long that takes.
+                    writer.assertNothingLost();
+                } else {
+                    writer.assertNothingLostAndNoErrors();
+                }
             }
         }
     }

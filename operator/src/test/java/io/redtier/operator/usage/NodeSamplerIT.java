@@ -16,11 +16,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.ServerLine;
 import io.redtier.operator.policy.RedisProcess;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -60,6 +62,7 @@ class NodeSamplerIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void findsFewBigKeysAmongAMillionSmallOnesAndThenAFloodWithinOneRound() throws InterruptedException {
         start(ServerLine.REDIS_7_0, "--enable-debug-command", "yes");
         redis.sendCommand(() -> "DEBUG".getBytes(ISO_8859_1), "POPULATE", "1000000", "shop:products:{1}", "20");

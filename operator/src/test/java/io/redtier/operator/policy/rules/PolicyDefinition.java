@@ -26,6 +26,8 @@ import java.util.TreeMap;
 record PolicyDefinition(
         Class<?> type, JsonNode definition, CrdSchema schema, ObjectNode shortest, ObjectNode complete) {
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     static PolicyDefinition of(String resource, Class<?> type, String shortest, String complete) {
         String crd = read(Path.of("../crds/" + resource + ".redtier.io-v1.yml"));
         return new PolicyDefinition(
@@ -47,7 +49,7 @@ record PolicyDefinition(
 
     /** As the operator reads it, by the decoder of documents. */
     Policy read(ObjectNode policy) {
-        Object object = new ObjectMapper().convertValue(policy, type);
+        Object object = JSON.convertValue(policy, type);
         return object instanceof CachePolicy caches
                 ? PolicyReader.read(caches)
                 : PolicyReader.read((RateLimitPolicy) object);

@@ -10,6 +10,7 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ class DiskFullChaosIT {
 
     @ParameterizedTest
     @MethodSource("allModes")
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void theDiskOfThePrimaryIsFullAndFreeAgain(Mode mode) {
         String spec = mode.inMemory()
                 + "persistence: {mode: AppendOnly, size: 20Mi, storageClassName: limited, reclaimPolicy: Delete}\n";

@@ -76,6 +76,7 @@ class EverythingAtOnceChaosIT {
 
     @ParameterizedTest
     @MethodSource("withReplicas")
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aMachineIsLostAndComesBack(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("node", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.NodeLost, () -> {

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -39,7 +40,7 @@ class ExamplesIT {
 
     private static final Path FOLDER = Path.of("../crds/examples");
 
-    /** The examples of the default run. ExamplesTogetherMockTest covers the policies of the others. */
+    /** The examples of {@code test --versions}. ExamplesTogetherMockTest covers the policies of the others. */
     private static final Set<String> QUICK = Set.of("shop.yaml", "rediscluster-openshift.yaml");
 
     private static final Pattern SECRET =
@@ -54,7 +55,12 @@ class ExamplesIT {
         this.client = arena.kubernetes().client();
     }
 
+    static boolean isRequested() {
+        return Tier.isFull() || "all".equals(System.getProperty("versions"));
+    }
+
     @Test
+    @EnabledIf(value = "isRequested", disabledReason = Tier.WHY)
     void isReadyAsItIs() throws IOException {
         List<List<HasMetadata>> examples = new ArrayList<>();
         for (Path file : files()) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** RedisClusters that nothing happens to: the operator looks at them and writes nothing. */
@@ -28,6 +29,7 @@ class IdleChaosIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void nothingIsWritten() {
         List<ClusterUnderTest> idle = new ArrayList<>();
         try {

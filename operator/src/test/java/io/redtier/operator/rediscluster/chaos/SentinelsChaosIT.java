@@ -28,6 +28,7 @@ class SentinelsChaosIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void theMajorityIsLostAndRestored() {
         try (ClusterUnderTest shop = arena.shop("majority", MODE, MODE.inMemory())) {
             Trial.run(shop, MODE, Fault.SentinelMajorityFrozen, () -> {

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How much of the chaos is tested: {@code ./redtier test} takes one fault of each class in one mode, {@code ./redtier test --chaos}
+ * How much of the chaos is tested: {@code ./redtier test} takes a few faults in one mode, {@code ./redtier test --chaos}
  * all faults in all modes, and {@code ./redtier test --full} the other slow tests, too.
  */
 public final class Tier {

@@ -10,8 +10,10 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.rediscluster.AcknowledgedWrites;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -55,6 +57,7 @@ class LongScriptsIT {
 
     /** In mode Sentinel the sentinels see to it; the nodes of mode Cluster take each other for alive. */
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aReplicaTakesOverFromANodeWhoseScriptHasWritten() {
         String spec = "mode: Cluster\nshards: 3\nreplicas: 1\ncluster: {nodeTimeout: 2s}\n" + SETTINGS;
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "script-write", spec)) {

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +34,13 @@ class TlsPolicyIT {
     @TempDir
     Path directory;
 
+    private static KeyPair rsa;
+
+    @BeforeAll
+    static void generateRsaKey() throws Exception {
+        rsa = generate("RSA", 2048);
+    }
+
     @ParameterizedTest
     @EnumSource
     void acceptsOnlyTheCipherSuitesOfThePolicy(ServerLine server) throws Exception {
@@ -43,7 +52,7 @@ class TlsPolicyIT {
         try (Jedis redis = new Jedis("127.0.0.1", port, 60_000)) {
             for (CipherSuite suite : CipherSuite.values()) {
                 if (suite == CipherSuite.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256) {
-                    issue("RSA", 2048);
+                    issue(rsa);
                 }
                 TlsSpec spec = new TlsSpec();
                 spec.setCipherSuites(
@@ -80,17 +89,20 @@ class TlsPolicyIT {
         }
     }
 
-    private void issue(String algorithm, int bits) throws Exception {
+    private static KeyPair generate(String algorithm, int bits) throws Exception {
         KeyPairGenerator keys = KeyPairGenerator.getInstance(algorithm);
         keys.initialize(bits);
-        KeyedCertificate certificate =
-                CertificateIssuer.node(ca, "redis", List.of("127.0.0.1"), keys.generateKeyPair(), Instant.now());
+        return keys.generateKeyPair();
+    }
+
+    private void issue(KeyPair keys) throws Exception {
+        KeyedCertificate certificate = CertificateIssuer.node(ca, "redis", List.of("127.0.0.1"), keys, Instant.now());
         Files.writeString(directory.resolve("tls.crt"), certificate.certificate());
         Files.writeString(directory.resolve("tls.key"), certificate.key());
     }
 
     private Process start(ServerLine server, int port, int tlsPort) throws Exception {
-        issue("EC", 256);
+        issue(generate("EC", 256));
         Files.writeString(directory.resolve("redis.conf"), """
                 bind 127.0.0.1
                 port %s

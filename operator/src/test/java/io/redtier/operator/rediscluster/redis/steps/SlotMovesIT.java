@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.redis.LocalPods;
 import io.redtier.operator.rediscluster.redis.LocalShards;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Jedis;
@@ -66,6 +68,7 @@ class SlotMovesIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void slotsAndKeysFollowTheNumberOfShardsThereAndBack() {
         for (int i = 0; i < 3; i++) {
             try (Jedis primary = shards.open("shop-" + i)) {

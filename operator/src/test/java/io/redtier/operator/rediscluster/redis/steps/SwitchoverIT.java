@@ -189,6 +189,7 @@ class SwitchoverIT {
 
     /** A sentinel that had no processor time for a moment says OK and does nothing for half a minute. */
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aSentinelInTiltKeepsNobodyWaiting() throws Exception {
         pods.kill("shop-2"); // so that promotion disconnects the only replica
         ClusterView view = view();

@@ -1,8 +1,8 @@
 package io.redtier.operator;
 
+import org.junit.platform.suite.api.ExcludeClassNamePatterns;
 import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.ExcludePackages;
-import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
@@ -12,6 +12,6 @@ import org.junit.platform.suite.api.Suite;
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
-@IncludeClassNamePatterns(".*\\.[A-R][^.]*IT")
-@ExcludeTags(OperatorAToMSuite.TAG)
-class RedisAToRSuite {}
+@IncludeClassNamePatterns(".*\\.[A-J][^.]*IT")
+@ExcludeClassNamePatterns(OperatorAToPSuite.QUARKUS_TESTS)
+class RedisAToJSuite {}

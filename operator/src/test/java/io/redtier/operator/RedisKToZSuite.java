@@ -1,17 +1,17 @@
 package io.redtier.operator;
 
+import org.junit.platform.suite.api.ExcludeClassNamePatterns;
 import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.ExcludePackages;
-import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** The other half of {@link RedisAToRSuite}. */
+/** The other half of {@link RedisAToJSuite}. */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
-@IncludeClassNamePatterns(".*\\.[S-Z][^.]*IT")
-@ExcludeTags(OperatorAToMSuite.TAG)
-class RedisSToZSuite {}
+@IncludeClassNamePatterns(".*\\.[K-Z][^.]*IT")
+@ExcludeClassNamePatterns(OperatorAToPSuite.QUARKUS_TESTS)
+class RedisKToZSuite {}

@@ -1,15 +1,15 @@
 package io.redtier.operator;
 
+import org.junit.platform.suite.api.ExcludeClassNamePatterns;
 import org.junit.platform.suite.api.ExcludeEngines;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
-import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** The last third of the tests described in {@link OperatorAToMSuite}. */
+/** The second half of the tests described in {@link OperatorAToPSuite}. */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
-@IncludeClassNamePatterns(".*\\.[T-Z][^.]*IT")
-@IncludeTags(OperatorAToMSuite.TAG)
-class OperatorTToZSuite {}
+@IncludeClassNamePatterns(".*\\.[Q-Z][^.]*IT")
+@ExcludeClassNamePatterns("(?!" + OperatorAToPSuite.QUARKUS_TESTS + ").*")
+class OperatorQToZSuite {}
