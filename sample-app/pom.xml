@@ -224,6 +224,19 @@
 
   <profiles>
     <profile>
+      <!-- An annotation would not save the time: Quarkus builds the shop for a disabled class too. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>chaos.tier</name>
+          <value>!full</value>
+        </property>
+      </activation>
+      <properties>
+        <failsafe.excludes>**/OwnSetupSuite.java</failsafe.excludes>
+      </properties>
+    </profile>
+    <profile>
       <id>arm64</id>
       <activation>
         <os>

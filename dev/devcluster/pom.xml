@@ -11,10 +11,6 @@
   <name>Redtier embedded cluster</name>
   <description>Embedded Kubernetes for laptops, tests and CI: API server, controllers and a kubelet that runs containers as local processes</description>
 
-  <properties>
-    <it.forks>2</it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>

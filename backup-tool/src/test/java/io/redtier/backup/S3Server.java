@@ -85,7 +85,9 @@ final class S3Server implements AutoCloseable {
 
     private static void keytool(Path keys, String what) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC"));
         command.addAll(List.of(what.split(" ")));
         command.addAll(List.of("-alias", "s3", "-keystore", keys.toString(), "-storepass", SECRET));
         Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -13,6 +13,7 @@ import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.RedisServers;
 import io.redtier.runtime.testing.RoundTrips;
+import io.redtier.runtime.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
@@ -196,6 +198,7 @@ class CacheBulkIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void ofThousandConcurrentMissesInFourProcessesOneLoads() throws IOException {
         byte[] document = PolicyDocuments.write(cacheDocument(REDIS.server().address(), ASIDE));
         List<Peer> peers = new ArrayList<>();

@@ -18,6 +18,7 @@ import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.Peer;
 import io.redtier.runtime.testing.RedisServers;
+import io.redtier.runtime.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 @Timeout(120)
@@ -74,6 +76,7 @@ class RateLimiterIT {
 
     /** One test for all algorithms, because starting the processes costs more than the requests do. */
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void sixtyFourThreadsInEachOfFourProcessesGetExactlyTheLimit() throws Exception {
         Map<String, LimitEntry> limits = new LinkedHashMap<>();
         for (Algorithm algorithm : Algorithm.values()) {

@@ -20,7 +20,6 @@ import java.util.Collections;
 import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Here a request waits for a connection to PostgreSQL much longer than it may take as a whole. */
 @QuarkusTest
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
             @ResourceArg(name = "shop.answer-time-limit", value = "2s"),
             @ResourceArg(name = "quarkus.datasource.jdbc.acquisition-timeout", value = "60s")
         })
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
 class AnswerTimeLimitIT {
     /** Half of the time that one of them would take: a busy machine is no fault. */
     private static final Duration SOON = Duration.ofSeconds(30);

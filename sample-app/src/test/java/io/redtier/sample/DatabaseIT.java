@@ -29,6 +29,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @QuarkusTest
 @WithTestResource(value = ShopBackends.class, initArgs = @ResourceArg(name = ShopBackends.IMPATIENT, value = "true"))
@@ -69,6 +70,7 @@ class DatabaseIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void manyClientsShareTenConnections() throws Exception {
         assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         List<Integer> rows = ConcurrentCalls.of(Collections.nCopies(CLIENTS, url), DatabaseIT::readOften);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @QuarkusTest
 @WithTestResource(ShopBackends.class)
@@ -76,6 +77,7 @@ class FeedIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void theNewestThousandAreKept() {
         database.query(
                 "INSERT INTO post (author, message) SELECT 'chatty', 'post ' || n FROM generate_series(1, 1010) AS n RETURNING id",

@@ -22,6 +22,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The page in a browser. Without Chromium (Debian package {@code chromium}, or a path in {@code CHROMIUM}) it is skipped.
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 @QuarkusTest
 @WithTestResource(ShopBackends.class)
+@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
 class PageBrowserIT {
     private static final Path PICTURE = Path.of("page.png");
     private static final String AXE = "META-INF/maven/org.webjars.npm/axe-core/pom.properties";

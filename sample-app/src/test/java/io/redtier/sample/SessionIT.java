@@ -11,6 +11,7 @@ import io.restassured.http.Cookie;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @QuarkusTest
 @WithTestResource(ShopBackends.class)
@@ -65,6 +66,7 @@ class SessionIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void nobodyLearnsWhoHasAnAccount() {
         ShopUser ann = ShopUser.open("ann");
         String wrong = refusal(ann.name());

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Backpressure: writers wait for slow readers, so that the sidecar buffers little. */
 @Timeout(180)
@@ -90,6 +91,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void answersToHttp10() throws Exception {
         try (Socket client = new Socket("127.0.0.1", sidecar.port())) {
             client.setSoTimeout(30_000);
@@ -127,6 +129,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void whatAClientWritesToAWebSocketArrives() throws Exception {
         vertx.createWebSocketClient()
                 .connect(sidecar.port(), "127.0.0.1", "/read")

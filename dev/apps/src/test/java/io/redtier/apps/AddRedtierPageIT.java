@@ -43,6 +43,7 @@ class AddRedtierPageIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void plainJava() throws Exception {
         assertThat(app("Plain Java").runToItsEnd())
                 .containsSubsequence(

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(EmbeddedClusterExtension.class)
@@ -108,6 +109,7 @@ class DeploymentIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void aRollOutThatIsStuckFailsAtItsDeadlineAndCanBeUndone(EmbeddedCluster cluster) {
         ClusterFixture shop = new ClusterFixture(cluster, "stuck");
         shop.create(REDIS.replace("replicas: 1", "replicas: 1\n  progressDeadlineSeconds: 2"));
@@ -149,6 +151,7 @@ class DeploymentIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void aPauseHoldsTheRollOutButNotTheScale(EmbeddedCluster cluster) {
         ClusterFixture shop = new ClusterFixture(cluster, "paused");
         shop.create(REDIS);
@@ -174,6 +177,7 @@ class DeploymentIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void aReplicaSetLetsGoOfAPodThatIsRelabelledAndTakesItBack(EmbeddedCluster cluster) {
         ClusterFixture shop = new ClusterFixture(cluster, "orphans");
         shop.create(REDIS);

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Several nodes: where pods go, cordon, and nodes that are lost. */
@@ -115,6 +116,7 @@ class NodesIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void podsOfALostNodeLingerUntilItComesBack() {
         create("stays", "nodeSelector: {kubernetes.io/hostname: node-3}");
         create("goes", """

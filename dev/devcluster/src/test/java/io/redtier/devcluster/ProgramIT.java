@@ -60,6 +60,7 @@ class ProgramIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void toldToStopItLeavesNothing() throws Exception {
         Process program = start("up");
         List<ProcessHandle> containers = runAPod(program);

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What becomes of claims, and of pods that a StatefulSet leaves behind. */
 @ExtendWith(EmbeddedClusterExtension.class)
+@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
 class StatefulSetClaimsIT {
     private static final String SET = """
             apiVersion: apps/v1

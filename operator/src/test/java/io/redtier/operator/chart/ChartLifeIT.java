@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The life of a release by the real helm, from the first chart on, which is kept as {@code redtier-first.tgz}. The operator is the present
  * one throughout.
  */
+@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
 class ChartLifeIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -85,7 +86,6 @@ class ChartLifeIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void anUpgradeARollbackAndTheEndLeaveRedisAlone() {
         shell.run("helm install " + RELEASE
                 + " --create-namespace --set replicas=1 src/test/resources/chart/redtier-first.tgz");

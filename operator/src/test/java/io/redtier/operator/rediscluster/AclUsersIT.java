@@ -93,6 +93,7 @@ class AclUsersIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void whoIsWrongIsNamedAndEverybodyElseIsInForce() {
         String standalone = """
                 mode: Standalone

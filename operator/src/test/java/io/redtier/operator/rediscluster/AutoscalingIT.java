@@ -31,6 +31,7 @@ class AutoscalingIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void replicasFollowTheLoadUnlessSomebodyElseScalesThem() {
         String spec = """
                 mode: Sentinel

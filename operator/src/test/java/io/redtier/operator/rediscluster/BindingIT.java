@@ -11,10 +11,12 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
@@ -84,6 +86,7 @@ class BindingIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aPasswordIsTakenOutOfASecretThatAllowsItOrThatAnEarlierOperatorTook() {
         String users = "auth: {users: [{name: reports, passwordSecretRef: {name: reports}, commands: [\"+get\"]}]}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "consent", SPEC)) {

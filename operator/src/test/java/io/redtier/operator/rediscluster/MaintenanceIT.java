@@ -35,6 +35,7 @@ class MaintenanceIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void anotherImageWaitsWhileRepairsAndSettingsDoNot() {
         String spec = """
                 mode: Sentinel

@@ -33,6 +33,7 @@ class PasswordRotationIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void newPasswordsWorkBesideThePreviousOnesAndAFailoverIsPossible() {
         String spec = """
                 mode: Sentinel

@@ -104,6 +104,7 @@ class ShardsChangeIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void fewerShardsThanTheDataNeedsAreRefusedAndSaidWhy() {
         String tight = SPEC.replace("shards: 3", "shards: 4")
                 .replace("replicas: 1", "replicas: 0")

@@ -91,6 +91,7 @@ class TlsIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aRunningOneMovesToTlsAndBackWhileClientsWrite() {
         moves("Standalone");
     }
@@ -138,7 +139,8 @@ class TlsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("renewing")
+    @ValueSource(strings = {"Standalone", "Sentinel"})
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aNewAuthorityAndAllCertificatesOfItComeWhileClientsWrite(String mode) {
         String spec = SPECS.get(mode) + "version: \"7.0\"\ntls: {enabled: true}\n";
         String namespace = "renewed-" + mode.toLowerCase(Locale.ROOT);
@@ -214,10 +216,6 @@ class TlsIT {
         } catch (JedisConnectionException e) {
             return false;
         }
-    }
-
-    static Stream<String> renewing() {
-        return Tier.isFull() ? Stream.of("Standalone", "Sentinel") : Stream.of("Standalone");
     }
 
     private static void awaitTls(ClusterUnderTest shop, boolean enabled) {

@@ -85,6 +85,8 @@ class ReplicaIT {
                 Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         ProcessBuilder copy = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         driver.toString(),
                         BASE_BACKUP.toString(),

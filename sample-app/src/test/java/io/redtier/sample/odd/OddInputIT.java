@@ -27,6 +27,7 @@ import java.util.UUID;
 import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,6 +70,7 @@ class OddInputIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void everyEndpointAnswersAnyRequestAndNamesTheFieldThatIsWrong() throws Exception {
         List<Endpoint> endpoints = new ArrayList<>(Endpoint.ofShop());
         assertThat(endpoints)

@@ -37,12 +37,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** README.md tells of each endpoint whether it goes on without Redis, and without PostgreSQL; and so it is. */
 @QuarkusTest
 @WithTestResource(
         value = ShopBackends.class,
         initArgs = @io.quarkus.test.common.ResourceArg(name = ShopBackends.IMPATIENT, value = "true"))
+@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
 class OutagesIT {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[A-Z]+ /.*`) \\| (.+?) \\| (.+?) \\|$");
     private static final String GOES_ON = "goes on";

@@ -16,6 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -148,6 +149,7 @@ class HostileHeadersTest {
     @ParameterizedTest
     @ValueSource(strings = {",", "\"", "\\", "=", "a,", "a=\"", "9", "*", "W/\"a\",", "host=", "/", "a/", "..", "%41"})
     @Timeout(60)
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void twoMebibytes(String part) {
         String text = part.repeat(TWO_MIB / part.length());
         MultiMap headers = MultiMap.caseInsensitiveMultiMap()

@@ -68,6 +68,7 @@ class CrashChaosIT {
 
     @ParameterizedTest
     @MethodSource("withReplicas")
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void frozenAndResumed(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("frozen", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.PrimaryFrozen, () -> {

@@ -38,6 +38,7 @@ class NoOperatorChaosIT {
 
     @ParameterizedTest
     @MethodSource("withReplicas")
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void clientsGoOnWhenThePrimaryIsKilled(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("alone", mode, mode.inMemory())) {
             Trial trial = Trial.withoutService(shop, mode);

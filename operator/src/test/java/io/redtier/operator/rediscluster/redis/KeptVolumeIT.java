@@ -257,6 +257,8 @@ class KeptVolumeIT {
         await("there is a snapshot, and no append-only file")
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> !Files.exists(pods.volume(POD).resolve("appendonlydir"))
+                        // The script renames the directory before it reconfigures Redis, and deletes it afterwards.
+                        && !Files.exists(pods.volume(POD).resolve("appendonlydir.done"))
                         && Files.exists(pods.volume(POD).resolve("dump.rdb")));
         with(jedis -> assertThat(jedis.configGet("appendonly")).containsValue("no"));
     }

@@ -105,6 +105,7 @@ class ShardGateIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aNewPodOnTheAddressOfAPrimaryThatIsGoneIsNotCopiedUntilItHasAPlace() {
         pods.kill("shop-0");
         pods.startInPlaceOf("shop-0", "shop-4");
@@ -149,6 +150,7 @@ class ShardGateIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aNodeThatIsGoneIsForgottenByAllThatAnswer() {
         ShardNode gone = node("shop-0");
         pods.kill("shop-0");

@@ -109,6 +109,7 @@ class TopologyIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aNodeThatLoadsIsAliveAndNotReady() throws IOException {
         RedisCluster slow = Specs.persistent();
         slow.getSpec().setConfig(Map.of("key-load-delay", "200")); // microseconds, so over 10 s in all

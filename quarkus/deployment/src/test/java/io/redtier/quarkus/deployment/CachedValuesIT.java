@@ -26,9 +26,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application whose properties declare its policies, on a real Redis. */
+@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
 class CachedValuesIT {
     @RegisterExtension
     static final QuarkusUnitTest APP = RealRedis.attachTo(new QuarkusUnitTest())

@@ -12,6 +12,6 @@ import org.junit.platform.suite.api.Suite;
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
-@IncludeClassNamePatterns(".*\\.[A-J][^.]*IT")
-@ExcludeClassNamePatterns(OperatorAToPSuite.QUARKUS_TESTS)
-class RedisAToJSuite {}
+@IncludeClassNamePatterns(".*\\.[A-L][^.]*IT")
+@ExcludeClassNamePatterns({OperatorAToPSuite.QUARKUS_TESTS, ".*JsonLogIT"})
+class RedisAToLSuite {}

@@ -12,6 +12,6 @@ import org.junit.platform.suite.api.Suite;
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
-@IncludeClassNamePatterns(".*\\.[K-Z][^.]*IT")
+@IncludeClassNamePatterns(".*\\.[M-Z][^.]*IT")
 @ExcludeClassNamePatterns(OperatorAToPSuite.QUARKUS_TESTS)
-class RedisKToZSuite {}
+class RedisMToZSuite {}
