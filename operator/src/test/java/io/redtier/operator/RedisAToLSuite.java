@@ -13,5 +13,5 @@ import org.junit.platform.suite.api.Suite;
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
 @IncludeClassNamePatterns(".*\\.[A-L][^.]*IT")
-@ExcludeClassNamePatterns({OperatorAToPSuite.QUARKUS_TESTS, ".*JsonLogIT"})
+@ExcludeClassNamePatterns({OperatorAToRSuite.QUARKUS_TESTS, ".*JsonLogIT"})
 class RedisAToLSuite {}

@@ -7,11 +7,11 @@ import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** The other half of {@link RedisAToJSuite}. */
+/** The other half of {@link RedisAToLSuite}. */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
 @ExcludePackages("io.redtier.operator.rediscluster.chaos")
 @IncludeClassNamePatterns(".*\\.[M-Z][^.]*IT")
-@ExcludeClassNamePatterns(OperatorAToPSuite.QUARKUS_TESTS)
+@ExcludeClassNamePatterns(OperatorAToRSuite.QUARKUS_TESTS)
 class RedisMToZSuite {}

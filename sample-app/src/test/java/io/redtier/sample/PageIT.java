@@ -16,6 +16,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What the page at / is made of, without a browser. */
 @QuarkusTest
@@ -57,6 +58,7 @@ class PageIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
     void aThousandMissesAtOnceAreOneQuery() {
         cause("stampede").statusCode(200).body("sources.miss", equalTo(1), "sources.hit", greaterThan(900));
         figures().body("instances[0].meters.'redtier.cache.calls'.products.stampede_averted", greaterThan(0f));

@@ -101,6 +101,7 @@ class NodeSamplerIT {
 
     /** Valkey scans slot by slot, and all keys of a queue are in one slot. */
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void isNotMisledByKeysOfOneSlotInClusterMode() throws InterruptedException {
         start(ServerLine.VALKEY_8_0, "--cluster-enabled", "yes");
         redis.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");

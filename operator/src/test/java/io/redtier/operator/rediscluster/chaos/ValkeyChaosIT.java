@@ -31,6 +31,7 @@ class ValkeyChaosIT {
 
     @ParameterizedTest
     @MethodSource("allModes")
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void formsAndSurvivesAKilledPrimary(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("valkey", mode, ofValkey(mode))) {
             shop.awaitHealthy();

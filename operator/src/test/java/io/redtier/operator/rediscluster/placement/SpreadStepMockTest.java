@@ -16,6 +16,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
@@ -44,6 +45,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -140,6 +142,7 @@ class SpreadStepMockTest {
         "2, 001, 110, 0, 0, MajorityOnOneNode",
         "3, 0012, 1220, 0, 0, MajorityOnOneNode"
     })
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void spreadsThePrimariesOnlyIfEveryNodeCanFailAfterwards(
             int nodes, String primaries, String replicas, int switchovers, int restarts, String reason) {
         createNodes(nodes);

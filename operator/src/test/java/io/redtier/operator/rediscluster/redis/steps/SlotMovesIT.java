@@ -248,6 +248,7 @@ class SlotMovesIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aShardWhoseKeyWasNotPutBackGetsANewOne() {
         ShardNode node = shards.owner("key-1");
         try (Jedis jedis = shards.open(node.pod())) {
@@ -262,6 +263,7 @@ class SlotMovesIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
     void aNodeThatIsErasedBeginsAnewAndGetsAPlace() {
         ShardNode node = shards.owner("key-1");
 

@@ -6,10 +6,10 @@ import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** The second half of the tests described in {@link OperatorAToPSuite}. */
+/** The second half of the tests described in {@link OperatorAToRSuite}. */
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
-@IncludeClassNamePatterns(".*\\.[Q-Z][^.]*IT")
-@ExcludeClassNamePatterns("(?!" + OperatorAToPSuite.QUARKUS_TESTS + ").*")
-class OperatorQToZSuite {}
+@IncludeClassNamePatterns(".*\\.[S-Z][^.]*IT")
+@ExcludeClassNamePatterns("(?!" + OperatorAToRSuite.QUARKUS_TESTS + ").*")
+class OperatorSToZSuite {}

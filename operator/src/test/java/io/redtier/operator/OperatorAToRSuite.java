@@ -12,9 +12,9 @@ import org.junit.platform.suite.api.Suite;
 @Suite
 @ExcludeEngines("archunit")
 @SelectPackages("io.redtier.operator")
-@IncludeClassNamePatterns(".*\\.[A-P][^.]*IT")
-@ExcludeClassNamePatterns("(?!" + OperatorAToPSuite.QUARKUS_TESTS + ").*")
-class OperatorAToPSuite {
+@IncludeClassNamePatterns(".*\\.[A-R][^.]*IT")
+@ExcludeClassNamePatterns("(?!" + OperatorAToRSuite.QUARKUS_TESTS + ").*")
+class OperatorAToRSuite {
 
     /**
      * The classes with {@code @QuarkusTest}. A tag would not do: a JVM that only loads one of them builds the whole application.
