@@ -11,7 +11,8 @@ start_script_checks() {
   ensure_tools
   ensure_programs shellcheck:shellcheck
   SCRIPT_CHECKS_LOG=$(mktemp)
-  check_scripts >"$SCRIPT_CHECKS_LOG" 2>&1 &
+  # At the lowest priority, they use the time in which tests wait.
+  (renice 19 -p "$BASHPID" >/dev/null && check_scripts) >"$SCRIPT_CHECKS_LOG" 2>&1 &
   SCRIPT_CHECKS=$!
 }
 

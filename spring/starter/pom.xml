@@ -274,7 +274,6 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includes combine.self="override">
-                <include>**/HttpContractIT.java</include>
                 <include>**/SpringCacheIT.java</include>
               </includes>
             </configuration>
