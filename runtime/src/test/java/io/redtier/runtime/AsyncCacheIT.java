@@ -14,6 +14,7 @@ import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(120)
 class AsyncCacheIT {
     private static final int CALLERS = 10_000;
-    /** In all, with those that only wait; without them it would be one for each caller. */
+    /** Callers that held a thread would occupy more than these within a fraction of a second. */
     private static final int FEW_THREADS = 20;
 
     @RegisterExtension
@@ -54,9 +55,12 @@ class AsyncCacheIT {
         return key -> CompletableFuture.completedFuture(value);
     }
 
-    private static long threads() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith("redtier-async"))
+    /** Idle threads do not count: the pool grows with the number of processors, and whenever a busy machine stalls it. */
+    private static long occupiedThreads() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().startsWith("redtier-async"))
+                .filter(thread -> Arrays.stream(thread.getValue())
+                        .noneMatch(frame -> frame.getMethodName().equals("getTask")))
                 .count();
     }
 
@@ -74,7 +78,10 @@ class AsyncCacheIT {
                 }));
             }
             await("somebody loads").until(() -> loads.get() > 0);
-            assertThat(threads()).isLessThan(FEW_THREADS);
+            await("the waiting callers hold no threads")
+                    .during(Duration.ofSeconds(1))
+                    .atMost(Duration.ofSeconds(15))
+                    .until(AsyncCacheIT::occupiedThreads, count -> count < FEW_THREADS);
             assertThat(all).noneMatch(CompletableFuture::isDone);
             origin.complete("lamp");
             assertThat(all).allSatisfy(each -> assertThat(each.join().value()).isEqualTo("lamp"));
