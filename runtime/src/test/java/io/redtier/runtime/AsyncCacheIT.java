@@ -55,7 +55,7 @@ class AsyncCacheIT {
         return key -> CompletableFuture.completedFuture(value);
     }
 
-    /** Idle threads do not count: the pool grows with the number of processors, and whenever a busy machine stalls it. */
+    /** Idle threads do not count: the pool size depends on the number of processors, and increases under CPU load. */
     private static long occupiedThreads() {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> thread.getKey().getName().startsWith("redtier-async"))

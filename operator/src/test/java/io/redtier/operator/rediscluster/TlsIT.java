@@ -129,7 +129,7 @@ class TlsIT {
                 shop.awaitHealthy();
                 writer.awaitProgress();
                 if (mode.equals("Standalone")) {
-                    // Nothing serves while the only pod restarts, and the machine's load decides how long that takes.
+                    // Nothing serves while the only pod restarts, and the restart takes longer under CPU load.
                     writer.assertNothingLost();
                 } else {
                     writer.assertNothingLostAndNoErrors();
