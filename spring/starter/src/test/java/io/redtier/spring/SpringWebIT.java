@@ -2,6 +2,7 @@ package io.redtier.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
@@ -19,6 +20,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -307,7 +309,9 @@ class SpringWebIT {
 
         bank.complete("paid");
         assertThat(paid).isCompletedWithValue("paid");
-        assertThat(locks()).isEmpty();
+        // The thread that completes the future does not wait for the release. The limit is shorter than the lease.
+        await().atMost(Duration.ofSeconds(5))
+                .untilAsserted(() -> assertThat(locks()).isEmpty());
     }
 
     @Test
