@@ -39,6 +39,7 @@ class BackupIT {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int KEYS = 3000;
+    private static final int VALUE_BYTES = 1 << 17;
 
     @TempDir
     static Path shared;
@@ -57,17 +58,25 @@ class BackupIT {
         storage = new S3Server(shared);
         first = redis("first");
         second = redis("second");
-        try (Jedis one = new Jedis(first.host(), 6379);
-                Jedis other = new Jedis(second.host(), 6379)) {
+        try (Jedis one = new Jedis(first.host(), 6379)) {
             for (int i = 0; i < KEYS; i++) {
                 one.set("one-" + i, "value " + i);
             }
             one.rpush("list", "a", "b");
             one.set("short-lived", "x", SetParams.setParams().ex(3600));
             one.functionLoad("#!lua name=own\nredis.register_function('f', function() return 1 end)");
-            // More than one part of an upload.
+        }
+    }
+
+    @BeforeEach
+    void resetSecondShard() {
+        fillSecondShard(VALUE_BYTES);
+    }
+
+    private static void fillSecondShard(int valueBytes) {
+        try (Jedis other = new Jedis(second.host(), 6379)) {
             for (int i = 0; i < 20; i++) {
-                other.set("noise-" + i, noise(i));
+                other.set("noise-" + i, noise(i, valueBytes));
             }
         }
     }
@@ -77,9 +86,9 @@ class BackupIT {
     }
 
     /** What no compression makes smaller. */
-    private static String noise(int seed) {
+    private static String noise(int seed, int bytes) {
         return new Random(seed)
-                .ints(1 << 20, '!', '~')
+                .ints(bytes, '!', '~')
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
@@ -106,6 +115,9 @@ class BackupIT {
         Destination destination =
                 place.equals("folder") ? folder(directory.resolve("volume")) : storage.destination(S3Server.BUCKET);
         assertThat(make(destination, "shop/cache/old", List.of())).isZero();
+        // In a bucket, the new backup takes more than one part of an upload.
+        int valueBytes = place.equals("bucket") ? 1 << 20 : VALUE_BYTES;
+        fillSecondShard(valueBytes);
 
         assertThat(make(destination, "shop/cache/new", List.of("shop/cache/old")))
                 .as(() -> lastWords())
@@ -115,7 +127,7 @@ class BackupIT {
         assertThat(summary.path("keys").asLong()).isEqualTo(KEYS + 2 + 20);
         assertThat(summary.path("shards").asInt()).isEqualTo(2);
         assertThat(summary.path("readableBy").asText()).startsWith("Redis 7");
-        assertThat(summary.path("usedMemory").asLong()).isGreaterThan(20 << 20);
+        assertThat(summary.path("usedMemory").asLong()).isGreaterThan(20L * valueBytes);
         assertThat(Backup.run("inspect-backup", environment(destination, "shop/cache/new", List.of())))
                 .isZero();
         assertThat(summary.path("deleted")).extracting(JsonNode::asText).containsExactly("shop/cache/old");
