@@ -72,6 +72,7 @@ public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
         allowTrouble(settings);
         mails = new MailServer();
         settings.putAll(mails.settings());
+        settings.put("accounts.bcrypt-cost", "4");
         // So that a test can come from elsewhere.
         settings.put("shop.trusted-proxies", "127.0.0.0/8");
         settings.putAll(impatient ? Map.of("redtier.command-timeout", "3s") : PATIENCE);

@@ -7,17 +7,24 @@ import io.redtier.sample.problem.InputChecks;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Accounts and their passwords, of which only hashes are kept. Thread-safe; its calls block. */
 @ApplicationScoped
 public class Accounts {
     /** Of no password: an unknown name takes as long as a wrong password, so that nobody learns who has an account. */
-    private static final String NOBODY = BcryptUtil.bcryptHash(Tokens.next());
+    private final String nobody;
 
+    private final int bcryptCost;
     private final AccountTable table;
     private final Cache<Boolean> names;
 
-    Accounts(AccountTable table, Redtier redtier) {
+    Accounts(
+            AccountTable table,
+            Redtier redtier,
+            @ConfigProperty(name = "accounts.bcrypt-cost", defaultValue = "10") int bcryptCost) {
+        this.bcryptCost = bcryptCost;
+        this.nobody = BcryptUtil.bcryptHash(Tokens.next(), bcryptCost);
         this.table = table;
         this.names = redtier.cache("account-names", Boolean.class);
     }
@@ -76,14 +83,15 @@ public class Accounts {
 
     /** Opens an account; false if the name is taken. */
     boolean open(NewAccount account) {
-        boolean opened = table.insert(account.name(), BcryptUtil.bcryptHash(account.password()), account.email());
+        boolean opened =
+                table.insert(account.name(), BcryptUtil.bcryptHash(account.password(), bcryptCost), account.email());
         names.invalidate(account.name());
         return opened;
     }
 
     /** Whether this is the password of this account. Slow on purpose. */
     boolean isRight(String name, String password) {
-        String hash = table.passwordHash(name).orElse(NOBODY);
-        return BcryptUtil.matches(password, hash) && !hash.equals(NOBODY);
+        String hash = table.passwordHash(name).orElse(nobody);
+        return BcryptUtil.matches(password, hash) && !hash.equals(nobody);
     }
 }
