@@ -53,8 +53,10 @@
     <!-- Where the sources are; a release says so. -->
     <repository.address />
     <!-- Of the JVMs of tests, which start often and live for a minute: what is compiled at length is never worth it. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing ${test.keystores} ${test.jvm-options}</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing ${test.keystores} -Ddevcluster.skip-rule-budget=${test.skip-rule-budget} ${test.jvm-options}</argLine>
     <test.jvm-options />
+    <!-- Whether the embedded API server accepts a new CRD without estimating the cost of its rules. RuleBudgetTest in crds does that. -->
+    <test.skip-rule-budget>false</test.skip-rule-budget>
     <!-- Each TLS endpoint of a test encrypts its throwaway key in memory, by default with 10,000 iterations. -->
     <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1</test.keystores>
     <!-- The number of JVMs for integration tests. Each repeats the warm-up, so only modules whose tests mostly wait have more. -->

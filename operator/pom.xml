@@ -16,6 +16,7 @@
     <unit.forks>2</unit.forks>
     <!-- One for each suite. -->
     <it.forks>5</it.forks>
+    <test.skip-rule-budget>true</test.skip-rule-budget>
   </properties>
 
   <dependencies>

@@ -10,6 +10,10 @@
   <name>Redtier plugin for kubectl</name>
   <description>kubectl redtier: inspects and manages RedisClusters, CachePolicies and RateLimitPolicies</description>
 
+  <properties>
+    <test.skip-rule-budget>true</test.skip-rule-budget>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.redtier</groupId>

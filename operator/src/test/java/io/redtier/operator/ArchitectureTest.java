@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -22,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The boundaries inside the operator; those of the policies have a test of their own. */
-@AnalyzeClasses(packages = "io.redtier.operator", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = OperatorClasses.class)
 class ArchitectureTest {
 
     private static final String[] PLANNERS = {

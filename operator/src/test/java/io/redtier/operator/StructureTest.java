@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructor;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -15,7 +14,7 @@ import io.redtier.crds.conditions.Reason;
 import io.redtier.relay.api.RelayStatus;
 
 /** Keeps constructors small, and conditions and Events in the catalog. */
-@AnalyzeClasses(packages = "io.redtier.operator", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = OperatorClasses.class)
 class StructureTest {
 
     private static final int MAX_PARAMETERS = 8;

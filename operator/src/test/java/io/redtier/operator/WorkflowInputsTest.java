@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResource;
@@ -19,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Checks that AppliedInputs knows everything that the workflow of a RedisCluster reads. */
-@AnalyzeClasses(packages = "io.redtier.operator", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(locations = OperatorClasses.class)
 class WorkflowInputsTest {
 
     /** The ways to read something other than the RedisCluster and its watched objects. */

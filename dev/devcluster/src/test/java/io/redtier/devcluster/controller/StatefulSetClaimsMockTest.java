@@ -12,7 +12,7 @@ import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
 /** Claims that a pod to come finds; the mock collects no garbage, so they stay as a collector has yet to see them. */
-@EnableKubernetesMockClient(crud = true)
+@EnableKubernetesMockClient(crud = true, https = false)
 class StatefulSetClaimsMockTest {
     private static final String BY_POD = "[{apiVersion: v1, kind: Pod, name: db-1, uid: dead}]";
     private static final String BY_SET = "[{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: set}]";

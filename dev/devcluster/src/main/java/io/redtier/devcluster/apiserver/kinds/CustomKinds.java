@@ -29,6 +29,9 @@ public final class CustomKinds {
 
     private static final Set<JsonNode> WITHIN_BUDGET = ConcurrentHashMap.newKeySet();
 
+    /** Set by modules whose tests install Redtier's own definitions, because the module {@code crds} checks their cost. */
+    private static final boolean SKIP_BUDGET_ON_CREATE = Boolean.getBoolean("devcluster.skip-rule-budget");
+
     private CustomKinds() {}
 
     /**
@@ -84,7 +87,7 @@ public final class CustomKinds {
     public static void checkBudget(ObjectNode crd, ObjectNode old) throws InvalidObjectException {
         if (old != null) {
             RuleBudget.check(typed(crd), typed(old));
-        } else if (!WITHIN_BUDGET.contains(crd.path("spec"))) {
+        } else if (!SKIP_BUDGET_ON_CREATE && !WITHIN_BUDGET.contains(crd.path("spec"))) {
             RuleBudget.check(typed(crd), null);
             WITHIN_BUDGET.add(crd.path("spec").deepCopy());
         }
