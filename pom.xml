@@ -26,11 +26,11 @@
 
   <modules>
     <!-- The operator's tests take longest, so what they need comes first. -->
+    <module>dev/testredis</module>
     <module>dev/devcluster</module>
     <module>runtime</module>
     <module>crds</module>
     <module>dev/load</module>
-    <module>dev/testredis</module>
     <module>relay</module>
     <module>operator</module>
     <module>testkit</module>

@@ -134,6 +134,12 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-testredis</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -192,32 +198,6 @@
         <property>
           <name>chaos.tier</name>
           <value>full</value>
-        </property>
-      </activation>
-      <dependencies>
-        <!-- Not on the class path: tests run what that module packages. -->
-        <dependency>
-          <groupId>io.redtier</groupId>
-          <artifactId>redtier-sidecar-image</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <!-- The same for the backups of every supported server. -->
-      <id>versions-with-sidecar</id>
-      <activation>
-        <property>
-          <name>versions</name>
-          <value>all</value>
         </property>
       </activation>
       <dependencies>

@@ -29,7 +29,7 @@ ensure_devcluster() {
     return
   fi
   touch "$begun"
-  progress "built the embedded cluster from source" build_jars -pl :redtier-devcluster
+  progress "built the embedded cluster from source" build_jars -pl :redtier-devcluster -am
   progress "archived its classes for a faster start" archive_classes
   mv "$begun" "$stamp"
   exec 8>&-

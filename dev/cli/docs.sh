@@ -3,7 +3,7 @@
 
 MERMAID_VERSION=11.12.2
 MERMAID_SHA256=c4ab1840638b1735135090c667382e89cc353b46b56761514a3d0a8a80963832
-JAVADOC_MODULES=.,runtime,testkit,spring/starter,spring/starter-test,quarkus/runtime
+JAVADOC_MODULES=.,dev/testredis,runtime,testkit,spring/starter,spring/starter-test,quarkus/runtime
 
 docs() {
   local action=serve port=8000 javadoc=yes

@@ -11,7 +11,7 @@ release_maven() {
 
 release_libraries() {
   rm -rf "$RELEASE/maven"
-  progress "built and signed the libraries" release_maven -Prelease -pl "$LIBRARY_MODULES" deploy -Dmaven.install.skip=true \
+  progress "built and signed the libraries" release_maven -Prelease -pl "$LIBRARY_MODULES,dev/testredis" deploy -Dmaven.install.skip=true \
     "-DaltDeploymentRepository=release::file:$RELEASE/maven"
   # These jars are empty, and only the build's own modules depend on them.
   find "$RELEASE/maven" -name "*-$VERSION-tests.jar*" -delete

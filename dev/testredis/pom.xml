@@ -9,7 +9,15 @@
   </parent>
   <artifactId>redtier-testredis</artifactId>
   <name>Redtier test Redis</name>
-  <description>Starts a Redis server for the tests of the programs in the sidecar image</description>
+  <description>Starts Redis servers for tests, and has the annotations that select tests</description>
+
+  <properties>
+    <!-- A release builds this module because the libraries' tests depend on it, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <gpg.skip>true</gpg.skip>
+    <cyclonedx.skip>true</cyclonedx.skip>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -19,6 +27,21 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -191,6 +191,12 @@
       <version>${jetbrains-annotations.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-testredis</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

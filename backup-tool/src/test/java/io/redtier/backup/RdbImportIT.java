@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +31,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,9 +40,6 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** The containers of a restore pod, with the operator's script and RDB files that real servers wrote. */
 class RdbImportIT {
-    private static final Path SERVERS = Path.of(
-                    System.getenv().getOrDefault("REDTIER_STATE", "../.redtier"), "tools/servers")
-            .toAbsolutePath();
     private static final int KEYS = 6000;
 
     @TempDir
@@ -112,7 +111,7 @@ class RdbImportIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void aMissingShardAndOverlappingFilesAreRejected() throws Exception {
         save("a.rdb", slot -> slot < 10_000);
         assertThat(containers.inspect("Cluster", "in"))
@@ -202,18 +201,11 @@ class RdbImportIT {
                 .startsWith("found RDB files of up to " + bytes + " bytes");
     }
 
-    static Stream<String> servers() {
-        return "all".equals(System.getProperty("versions"))
-                ? Stream.of("valkey-8.0", "redis-8.0", "redis-8.8", "valkey-9.1")
-                : Stream.of("valkey-8.0");
-    }
-
     @ParameterizedTest
-    @MethodSource("servers")
-    void aFileOfANewerServerNeedsThatServer(String server) throws Exception {
-        Path bin = SERVERS.resolve(server).resolve("bin");
-        assumeThat(bin).as("no %s here", server).exists();
-        String path = bin + ":" + System.getenv("PATH");
+    @MethodSource("io.redtier.testredis.ServerLine#others")
+    @NeedsServers
+    void aFileOfANewerServerNeedsThatServer(ServerLine server) throws Exception {
+        String path = server.path();
         writeWith(
                 path,
                 "--cluster-enabled yes --cluster-port 16379 --cluster-require-full-coverage no --bind " + address(),
@@ -229,7 +221,7 @@ class RdbImportIT {
 
     @Test
     void dataOfAModuleNeedsThatModule() throws Exception {
-        Path modules = SERVERS.resolve("modules");
+        Path modules = ServerLine.searchModule().getParent();
         assumeThat(modules.resolve("redisearch.so"))
                 .as("RediSearch is not installed")
                 .exists();

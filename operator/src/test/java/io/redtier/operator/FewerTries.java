@@ -1,6 +1,6 @@
 package io.redtier.operator;
 
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Tier;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;

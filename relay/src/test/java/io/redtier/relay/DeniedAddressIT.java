@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.relay.api.RelayConfig;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.runtime.document.AddressRule;
+import io.redtier.testredis.RedisNode;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class DeniedAddressIT extends RelayFixture {
 
     @Test
     void doesNotConnectToASourceThatTheAddressRuleDenies() throws IOException {
-        Server primary = redis();
+        RedisNode primary = redis();
         source = standalone(primary, null);
         writeConfig();
         Relay relay = Relay.start(Map.of(

@@ -1,5 +1,6 @@
 package io.redtier.relay;
 
+import io.redtier.testredis.RedisNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -7,21 +8,21 @@ import java.net.Socket;
 
 /** Stands in for a Kubernetes Service: new connections go to the current backend, and open connections stay as they are. */
 final class Forwarder implements AutoCloseable {
-    private final String host = Server.loopbackAddress();
+    private final String host = RedisNode.loopbackAddress();
     private final ServerSocket listener;
-    private volatile Server backend;
+    private volatile RedisNode backend;
 
-    Forwarder(Server first) throws IOException {
+    Forwarder(RedisNode first) throws IOException {
         backend = first;
-        listener = new ServerSocket(Server.PORT, 50, InetAddress.getByName(host));
+        listener = new ServerSocket(RedisNode.PORT, 50, InetAddress.getByName(host));
         new Thread(this::accept).start();
     }
 
     String address() {
-        return host + ":" + Server.PORT;
+        return host + ":" + RedisNode.PORT;
     }
 
-    void leadTo(Server next) {
+    void leadTo(RedisNode next) {
         backend = next;
     }
 
@@ -29,7 +30,7 @@ final class Forwarder implements AutoCloseable {
         try {
             while (true) {
                 Socket client = listener.accept();
-                Socket server = new Socket(backend.host, Server.PORT);
+                Socket server = new Socket(backend.host, RedisNode.PORT);
                 new Thread(() -> copy(client, server)).start();
                 new Thread(() -> copy(server, client)).start();
             }

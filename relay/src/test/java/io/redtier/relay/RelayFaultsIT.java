@@ -6,18 +6,19 @@ import io.redtier.relay.api.RelayConfig.Login;
 import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.relay.api.RelayStatus.State;
+import io.redtier.testredis.RedisNode;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 /** Sources that cannot be copied, and links that break. */
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class RelayFaultsIT extends RelayFixture {
 
-    private Server filled(String... configuration) throws IOException {
-        Server primary = redis(configuration);
+    private RedisNode filled(String... configuration) throws IOException {
+        RedisNode primary = redis(configuration);
         primary.run("DEBUG POPULATE 1000");
         source = standalone(primary, null);
         return primary;
@@ -27,10 +28,10 @@ class RelayFaultsIT extends RelayFixture {
     void reportsThatPsyncIsDisabledOrDenied() throws IOException {
         filled("rename-command PSYNC \"\"");
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         assertThat(awaitProblem(0, Reason.ReplicationDenied).message()).contains("PSYNC", "spec.restoreFrom");
 
-        Server restricted = filled("user copy on >secret +psync +info");
+        RedisNode restricted = filled("user copy on >secret +psync +info");
         source = standalone(restricted, new Login("copy", "secret"));
         applyConfig();
         await().until(() -> status(0).problem().message().contains("REPLCONF"));
@@ -40,9 +41,9 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void continuesWithoutASnapshotAfterItsOwnRestart() throws IOException {
-        Server primary = filled("repl-diskless-sync no");
+        RedisNode primary = filled("repl-diskless-sync no");
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
 
         stopRelay();
@@ -55,9 +56,9 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void protectsACopyOfWhichItHasNoMemo() throws IOException {
-        Server primary = filled();
+        RedisNode primary = filled();
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         primary.run("SET later 1");
         awaitInSync(0, primary, follower);
         primary.run("SET even-later 1");
@@ -74,8 +75,8 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void protectsAFirstCopyWhoseSourceRestartsWhileTheNodeLoadsIt() throws IOException {
-        Server primary = filled();
-        Server follower = follower("redis-server", PORT, "key-load-delay 3000");
+        RedisNode primary = filled();
+        RedisNode follower = follower("redis-server", PORT, "key-load-delay 3000");
         startRelay();
         await().until(() -> status(0).links().stream().anyMatch(link -> link.state() == State.Loading));
 
@@ -88,11 +89,11 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void followsASourceThatRestartsWithItsData() throws IOException {
-        Server primary = filled("appendonly yes");
+        RedisNode primary = filled("appendonly yes");
         primary.run("BGREWRITEAOF");
         await().until(() -> primary.info("aof_rewrite_in_progress").equals("0"));
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
 
         primary.close();
@@ -108,11 +109,11 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void keepsTheCopyOfASourceThatLosesItsAppendOnlyFileAndIsRefilled() throws IOException {
-        Server primary = redis("appendonly yes");
+        RedisNode primary = redis("appendonly yes");
         source = standalone(primary, null);
         pushJobs(primary, "old");
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
         shards = List.of(new Shard(PORT, null, status(0).memo()));
         stopRelay();
@@ -128,9 +129,9 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void keepsTheCopyOfASourceThatRestartsFromAnOlderSnapshot() throws IOException {
-        Server primary = filled();
+        RedisNode primary = filled();
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
         primary.run("SAVE");
         primary.run("SET after-the-snapshot 1");
@@ -143,7 +144,7 @@ class RelayFaultsIT extends RelayFixture {
         assertThat(follower.keys()).isEqualTo(1001);
     }
 
-    private static void pushJobs(Server primary, String prefix) {
+    private static void pushJobs(RedisNode primary, String prefix) {
         primary.run(jedis -> {
             jedis.eval("for i = 1, 60000 do redis.call('RPUSH', 'queue', ARGV[1] .. i) end", 0, prefix);
         });
@@ -151,9 +152,9 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void keepsTheCopyWhenATransferIsTruncatedOrTooNew() throws IOException {
-        Server primary = filled("rdbcompression no");
+        RedisNode primary = filled("rdbcompression no");
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
         stopRelay();
         primary.run("DEBUG POPULATE 2000 more 1000");
@@ -181,10 +182,10 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void stopsWhileTheSourceIsLargerThanTheTarget() throws IOException {
-        Server primary = filled();
+        RedisNode primary = filled();
         target = target(null, 0, 4 << 20);
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
 
         primary.run("DEBUG POPULATE 100 large 100000");
@@ -195,9 +196,9 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void leavesWhatAStalledNodeDoesNotReadAtTheSource() throws IOException {
-        Server primary = filled("client-output-buffer-limit replica 0 0 0");
+        RedisNode primary = filled("client-output-buffer-limit replica 0 0 0");
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
 
         follower.signal("STOP");
@@ -218,15 +219,15 @@ class RelayFaultsIT extends RelayFixture {
 
     @Test
     void doesNotSatisfyAWaitInPlaceOfTheSourcesReplica() throws IOException {
-        Server primary = filled();
-        Server replica = redis("replicaof " + primary.host + " " + Server.PORT);
+        RedisNode primary = filled();
+        RedisNode replica = redis("replicaof " + primary.host + " " + RedisNode.PORT);
         await().until(() -> primary.info("slave0").contains("state=online"));
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
 
         replica.signal("STOP");
-        try (Jedis client = new Jedis(primary.host, Server.PORT, 60_000)) {
+        try (Jedis client = new Jedis(primary.host, RedisNode.PORT, 60_000)) {
             client.set("lock", "held");
             awaitInSync(0, primary, follower);
             assertThat(client.waitReplicas(1, 1500)).isZero();

@@ -12,6 +12,7 @@ import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.relay.api.RelayStatus.ShardStatus;
 import io.redtier.relay.api.RelayStatus.State;
+import io.redtier.testredis.RedisNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,19 +37,19 @@ abstract class RelayFixture {
     @TempDir
     Path directory;
 
-    final String host = Server.loopbackAddress();
+    final String host = RedisNode.loopbackAddress();
     Source source;
     Target target = target(null, 0, 0);
     List<Shard> shards = List.of(new Shard(PORT, null, null));
     List<String> approved = List.of();
 
-    private final List<Server> servers = new ArrayList<>();
+    private final List<RedisNode> servers = new ArrayList<>();
     private Relay relay;
 
     @AfterEach
     void stop() {
         stopRelay();
-        servers.forEach(Server::close);
+        servers.forEach(RedisNode::close);
     }
 
     static ConditionFactory await() {
@@ -68,25 +69,25 @@ abstract class RelayFixture {
                 maxDataBytes);
     }
 
-    static Source standalone(Server server, Login login) {
+    static Source standalone(RedisNode server, Login login) {
         return new Source("Standalone", List.of(server.address()), login, null, null, null);
     }
 
-    Server redis(String... configuration) throws IOException {
+    RedisNode redis(String... configuration) throws IOException {
         return server("redis-server", configuration);
     }
 
-    Server server(String program, String... configuration) throws IOException {
-        Server server = new Server(directory, program, configuration);
+    RedisNode server(String program, String... configuration) throws IOException {
+        RedisNode server = new RedisNode(directory, program, configuration);
         servers.add(server);
         return server;
     }
 
-    Server follower(int port) throws IOException {
+    RedisNode follower(int port) throws IOException {
         return follower("redis-server", port);
     }
 
-    Server follower(String program, int port, String... configuration) throws IOException {
+    RedisNode follower(String program, int port, String... configuration) throws IOException {
         return server(
                 program,
                 Stream.concat(
@@ -146,7 +147,7 @@ abstract class RelayFixture {
     }
 
     /** Waits until the follower has the primary's data, and the relay knows it. */
-    void awaitInSync(int shard, Server primary, Server follower) {
+    void awaitInSync(int shard, RedisNode primary, RedisNode follower) {
         await().untilAsserted(() -> {
             ShardStatus status = status(shard);
             assertThat(status.problem()).isNull();

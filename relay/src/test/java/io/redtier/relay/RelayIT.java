@@ -8,6 +8,7 @@ import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.api.RelayStatus.Reason;
 import io.redtier.runtime.protocol.RespConnection;
+import io.redtier.testredis.RedisNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,11 +19,11 @@ class RelayIT extends RelayFixture {
 
     @Test
     void keepsTheCopyOfASourceThatRestartsEmptyUntilTheResyncIsApproved() throws IOException {
-        Server primary = redis("user copy on >secret +psync +replconf +ping +info");
+        RedisNode primary = redis("user copy on >secret +psync +replconf +ping +info");
         primary.run("DEBUG POPULATE 1000");
         source = standalone(primary, new Login("copy", "outdated"));
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         assertThat(awaitProblem(0, Reason.AuthenticationFailed).message()).contains("spec.auth.secretRef");
 
         source = standalone(primary, new Login("copy", "secret"));
@@ -53,7 +54,7 @@ class RelayIT extends RelayFixture {
 
     @Test
     void servesDataOnlyToNodesAndItsStatusOnlyToTheOperator() throws IOException {
-        Server primary = redis();
+        RedisNode primary = redis();
         source = standalone(primary, null);
         startRelay();
 

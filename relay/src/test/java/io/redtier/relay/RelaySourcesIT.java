@@ -1,44 +1,45 @@
 package io.redtier.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redtier.relay.api.RelayConfig.Login;
 import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayConfig.Source;
 import io.redtier.relay.api.RelayConfig.Tls;
 import io.redtier.relay.api.RelayStatus.Reason;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.RedisNode;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Sources in each mode, with TLS, and in other versions. */
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class RelaySourcesIT extends RelayFixture {
 
     @Test
     void followsASentinelFailoverAndIsUnknownToTheSentinel() throws IOException {
-        Server primary = redis();
+        RedisNode primary = redis();
         primary.run("DEBUG POPULATE 1000");
-        Server replica = redis("replicaof " + primary.host + " " + Server.PORT, "replica-priority 200");
+        RedisNode replica = redis("replicaof " + primary.host + " " + RedisNode.PORT, "replica-priority 200");
         await().until(() -> replica.info("master_link_status").equals("up"));
-        String sentinelHost = Server.loopbackAddress(); // Nothing listens here.
+        String sentinelHost = RedisNode.loopbackAddress(); // Nothing listens here.
         source = standalone(primary, null);
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
-        Server sentinel = redis(
-                "sentinel monitor old " + primary.host + " " + Server.PORT + " 1",
+        RedisNode sentinel = redis(
+                "sentinel monitor old " + primary.host + " " + RedisNode.PORT + " 1",
                 "sentinel down-after-milliseconds old 2000",
                 "sentinel failover-timeout old 5000",
                 "user copy on >secret +sentinel|get-master-addr-by-name");
@@ -64,14 +65,14 @@ class RelaySourcesIT extends RelayFixture {
 
     @Test
     void leavesAFormerPrimaryThatStillRunsWhenTheServiceLeadsToItsSuccessor() throws IOException {
-        Server primary = redis();
+        RedisNode primary = redis();
         primary.run("DEBUG POPULATE 1000");
-        Server replica = redis("replicaof " + primary.host + " " + Server.PORT);
+        RedisNode replica = redis("replicaof " + primary.host + " " + RedisNode.PORT);
         await().until(() -> replica.info("master_link_status").equals("up"));
         try (Forwarder service = new Forwarder(primary)) {
             source = new Source("Standalone", List.of(service.address()), null, null, null, null);
             startRelay();
-            Server follower = follower(PORT);
+            RedisNode follower = follower(PORT);
             awaitInSync(0, primary, follower);
 
             replica.run("REPLICAOF NO ONE");
@@ -84,18 +85,18 @@ class RelaySourcesIT extends RelayFixture {
 
     @Test
     void noticesThatTheSentinelsNameAnUnrelatedPrimaryWhileTheOldOneRuns() throws IOException {
-        Server old = redis();
+        RedisNode old = redis();
         old.run("DEBUG POPULATE 1000");
-        Server unrelated = redis();
+        RedisNode unrelated = redis();
         unrelated.run("SET only-here 1");
-        Server sentinel = redis("sentinel monitor old " + old.host + " " + Server.PORT + " 1");
+        RedisNode sentinel = redis("sentinel monitor old " + old.host + " " + RedisNode.PORT + " 1");
         source = new Source("Sentinel", List.of(sentinel.address()), null, "old", null, null);
         startRelay();
-        Server follower = follower(PORT);
+        RedisNode follower = follower(PORT);
         awaitInSync(0, old, follower);
 
         sentinel.run("SENTINEL REMOVE old");
-        sentinel.run("SENTINEL MONITOR old " + unrelated.host + " " + Server.PORT + " 1");
+        sentinel.run("SENTINEL MONITOR old " + unrelated.host + " " + RedisNode.PORT + " 1");
 
         approved = List.of(awaitProblem(0, Reason.ResyncNeedsApproval).approval());
         assertThat(follower.keys()).isEqualTo(1000);
@@ -105,16 +106,16 @@ class RelaySourcesIT extends RelayFixture {
 
     @Test
     void followsAClusterFailoverAndStopsWhenSlotsMove() throws IOException {
-        Server first = redis("cluster-enabled yes");
-        Server second = redis("cluster-enabled yes");
-        Server replica = redis("cluster-enabled yes");
+        RedisNode first = redis("cluster-enabled yes");
+        RedisNode second = redis("cluster-enabled yes");
+        RedisNode replica = redis("cluster-enabled yes");
         first.run("CLUSTER ADDSLOTSRANGE 0 8191");
         second.run("CLUSTER ADDSLOTSRANGE 8192 16383");
         first.run("CLUSTER MEET " + second.host + " 6379");
         first.run("CLUSTER MEET " + replica.host + " 6379");
         String firstId = first.ask(Jedis::clusterMyId);
         await().untilAsserted(() -> replica.run("CLUSTER REPLICATE " + firstId));
-        for (Server node : List.of(first, second, replica)) {
+        for (RedisNode node : List.of(first, second, replica)) {
             await().until(() -> node.ask(Jedis::clusterInfo).contains("cluster_state:ok")
                     && node.ask(Jedis::clusterNodes).contains("slave"));
         }
@@ -123,8 +124,8 @@ class RelaySourcesIT extends RelayFixture {
         source = new Source("Cluster", List.of(first.address()), null, null, null, null);
         shards = List.of(new Shard(PORT, "0-8191", null), new Shard(PORT + 1, "8192-16383", null));
         startRelay();
-        Server firstCopy = follower(PORT);
-        Server secondCopy = follower(PORT + 1);
+        RedisNode firstCopy = follower(PORT);
+        RedisNode secondCopy = follower(PORT + 1);
         awaitInSync(0, first, firstCopy);
         awaitInSync(1, second, secondCopy);
 
@@ -149,7 +150,7 @@ class RelaySourcesIT extends RelayFixture {
 
     @Test
     void followsAClusterWithARangeForEverySlotAndRarelyAsksForAllRanges() throws IOException {
-        List<Server> primaries = List.of(redis("cluster-enabled yes"), redis("cluster-enabled yes"));
+        List<RedisNode> primaries = List.of(redis("cluster-enabled yes"), redis("cluster-enabled yes"));
         shards = new ArrayList<>();
         for (int shard = 0; shard < 2; shard++) {
             int[] slots = IntStream.iterate(shard, slot -> slot < 16384, slot -> slot + 2)
@@ -160,7 +161,7 @@ class RelaySourcesIT extends RelayFixture {
                     IntStream.of(slots).mapToObj(Integer::toString).collect(Collectors.joining(",")),
                     null));
         }
-        Server first = primaries.get(0);
+        RedisNode first = primaries.get(0);
         first.run("CLUSTER MEET " + primaries.get(1).host + " 6379");
         await().until(() ->
                 primaries.stream().allMatch(node -> node.ask(Jedis::clusterInfo).contains("cluster_state:ok")));
@@ -178,7 +179,7 @@ class RelaySourcesIT extends RelayFixture {
 
     @Test
     void usesTlsOnBothSidesAndVerifiesTheSource() throws IOException {
-        Server primary = redis();
+        RedisNode primary = redis();
         primary.run("DEBUG POPULATE 10000");
         Path ofSource = certificate("source", primary.host);
         Path ofTarget = certificate("target", host);
@@ -192,7 +193,7 @@ class RelaySourcesIT extends RelayFixture {
         source = new Source("Standalone", endpoints, null, null, null, new Tls(otherCa, own, key));
         target = target(ofTarget, 0, 0);
         startRelay();
-        Server follower = follower(
+        RedisNode follower = follower(
                 "redis-server",
                 PORT,
                 "tls-replication yes",
@@ -223,24 +224,18 @@ class RelaySourcesIT extends RelayFixture {
     /** Both sides enable the replication that uses a second connection, which the relay must not pass on. */
     @ParameterizedTest
     @CsvSource({
-        "valkey-8.0, dual-channel-replication-enabled yes",
-        "valkey-9.1, dual-channel-replication-enabled yes",
-        "redis-8.0, repl-rdb-channel yes",
-        "redis-8.8, repl-rdb-channel yes"
+        "VALKEY_8_0, dual-channel-replication-enabled yes",
+        "VALKEY_9_1, dual-channel-replication-enabled yes",
+        "REDIS_8_0, repl-rdb-channel yes",
+        "REDIS_8_8, repl-rdb-channel yes"
     })
-    void copiesOtherServersButNotToAnOlderOne(String name, String twoConnections) throws IOException {
-        Path program = Path.of(
-                        Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier"),
-                        "tools/servers",
-                        name,
-                        "bin/redis-server")
-                .toAbsolutePath();
-        assumeTrue(Files.exists(program), "no " + name + " here; ./redtier test --versions fetches it on Debian");
-        Server primary = server(program.toString(), twoConnections);
+    @NeedsServers
+    void copiesOtherServersButNotToAnOlderOne(ServerLine line, String twoConnections) throws IOException {
+        RedisNode primary = server(line.program(), twoConnections);
         primary.run("DEBUG POPULATE 1000");
         source = standalone(primary, null);
         startRelay();
-        Server follower = follower(program.toString(), PORT, twoConnections);
+        RedisNode follower = follower(line.program(), PORT, twoConnections);
         awaitInSync(0, primary, follower);
         primary.run("SET later 1");
         awaitInSync(0, primary, follower);

@@ -11,9 +11,9 @@ import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.Peer;
-import io.redtier.runtime.testing.RedisServers;
 import io.redtier.runtime.testing.RoundTrips;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
@@ -198,7 +197,7 @@ class CacheBulkIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void ofThousandConcurrentMissesInFourProcessesOneLoads() throws IOException {
         byte[] document = PolicyDocuments.write(cacheDocument(REDIS.server().address(), ASIDE));
         List<Peer> peers = new ArrayList<>();

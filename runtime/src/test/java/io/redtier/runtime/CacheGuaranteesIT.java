@@ -10,7 +10,7 @@ import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OldScripts;
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -228,7 +227,7 @@ class CacheGuaranteesIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"Json", "Hash"})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aBulkOfLargeValuesIsSentInPortions(String format) {
         Map<String, Map<String, String>> values = IntStream.range(0, 40)
                 .boxed()

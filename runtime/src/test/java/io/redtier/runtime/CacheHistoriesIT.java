@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -18,7 +18,7 @@ import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

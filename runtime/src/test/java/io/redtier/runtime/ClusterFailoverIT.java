@@ -13,7 +13,7 @@ import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisClusters;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

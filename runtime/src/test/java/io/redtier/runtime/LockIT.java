@@ -17,9 +17,9 @@ import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.Peer;
-import io.redtier.runtime.testing.RedisServers;
 import io.redtier.runtime.testing.RoundTrips;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 @Timeout(120)
@@ -92,7 +91,7 @@ class LockIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void twoProcessesExcludeEachOther() throws Exception {
         byte[] json = PolicyDocuments.write(document());
         try (Peer peer = Peer.start(json, "increment", server.port(), INCREMENTS);
@@ -106,7 +105,7 @@ class LockIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void theLockOfAKilledProcessIsFreeOnceItsLeaseHasRunOut() throws Exception {
         try (Peer peer = Peer.start(PolicyDocuments.write(document()), "hold", "7");
                 Redtier redtier = Instances.patient().document(document()).build()) {

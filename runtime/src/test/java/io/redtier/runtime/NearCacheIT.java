@@ -13,9 +13,9 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.runtime.testing.RedisServers;
 import io.redtier.runtime.testing.RoundTrips;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -130,7 +129,7 @@ class NearCacheIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aProcessNeverReadsWhatItHasItselfChanged() throws Exception {
         AtomicLong origin = new AtomicLong();
         AtomicBoolean done = new AtomicBoolean();

@@ -6,7 +6,7 @@ import static io.redtier.runtime.testing.Documents.document;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisClusters;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

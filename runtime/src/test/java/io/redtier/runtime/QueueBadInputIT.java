@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisClusters;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -17,8 +17,8 @@ import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.Peer;
-import io.redtier.runtime.testing.RedisServers;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 @Timeout(120)
@@ -76,7 +75,7 @@ class RateLimiterIT {
 
     /** One test for all algorithms, because starting the processes costs more than the requests do. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void sixtyFourThreadsInEachOfFourProcessesGetExactlyTheLimit() throws Exception {
         Map<String, LimitEntry> limits = new LinkedHashMap<>();
         for (Algorithm algorithm : Algorithm.values()) {

@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.Crowd;
-import io.redtier.runtime.testing.RedisServers;
 import io.redtier.runtime.testing.TaggedCaches;
+import io.redtier.testredis.RedisServers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

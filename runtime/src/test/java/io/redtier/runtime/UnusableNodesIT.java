@@ -14,8 +14,9 @@ import io.redtier.runtime.document.UnusableNode;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisClusters;
-import io.redtier.runtime.testing.RedisServers;
-import io.redtier.runtime.testing.RedisServers.Server;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.RedisServers.Server;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.ClientKillParams;
@@ -32,7 +32,6 @@ import redis.clients.jedis.params.ClientKillParams;
 /** An instance names the Redis nodes that it cannot use in its health and its report, until they have recovered. */
 class UnusableNodesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final String SLOW = "only with ./redtier test --full";
 
     private final RedisServers servers = new RedisServers();
 
@@ -87,7 +86,7 @@ class UnusableNodesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = SLOW)
+    @Slow
     void anIdleInstanceNoticesAClusterNodeThatHangs() throws IOException {
         RedisClusters cluster = RedisClusters.start(servers, false);
         Server failing = cluster.primaries().get((RedisClusters.shardOf(KeySchema.reportsKey(WORKLOAD)) + 1) % 3);
@@ -101,7 +100,7 @@ class UnusableNodesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = SLOW)
+    @Slow
     void sentinelModeNamesTheReplicaOrThePrimaryThatFails() throws IOException {
         Server primary = servers.primary();
         Server replica = servers.replicaOf(primary);

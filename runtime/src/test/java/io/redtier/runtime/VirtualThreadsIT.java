@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Virtual threads that wait in the library must leave their carrier threads to others. To be run with Java 21, where
- * {@code synchronized} pins as well, or later: {@code ./mvnw -pl runtime verify -Dit.test=VirtualThreadsIT
+ * {@code synchronized} pins as well, or later: {@code ./mvnw -pl runtime -am verify -Dit.test=VirtualThreadsIT
  * -Djvm=<its folder>/bin/java}.
  */
 @Timeout(180)

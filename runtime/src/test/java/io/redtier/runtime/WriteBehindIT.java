@@ -12,7 +12,7 @@ import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

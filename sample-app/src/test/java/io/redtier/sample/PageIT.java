@@ -11,12 +11,12 @@ import static org.hamcrest.Matchers.hasItems;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.runtime.Redtier;
+import io.redtier.testredis.Slow;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What the page at / is made of, without a browser. */
 @QuarkusTest
@@ -58,7 +58,7 @@ class PageIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void aThousandMissesAtOnceAreOneQuery() {
         cause("stampede").statusCode(200).body("sources.miss", equalTo(1), "sources.hit", greaterThan(900));
         figures().body("instances[0].meters.'redtier.cache.calls'.products.stampede_averted", greaterThan(0f));

@@ -7,11 +7,11 @@ import static org.hamcrest.Matchers.hasItems;
 
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.redtier.testredis.Slow;
 import io.restassured.http.Cookie;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @QuarkusTest
 @WithTestResource(ShopBackends.class)
@@ -66,7 +66,7 @@ class SessionIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void nobodyLearnsWhoHasAnAccount() {
         ShopUser ann = ShopUser.open("ann");
         String wrong = refusal(ann.name());

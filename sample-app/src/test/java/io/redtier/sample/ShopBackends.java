@@ -8,6 +8,7 @@ import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.redtier.sample.database.EmbeddedDatabase;
 import io.redtier.sample.rates.SimulatedRates;
 import io.redtier.sample.telemetry.Tracing;
+import io.redtier.testredis.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -88,7 +89,7 @@ public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
         String direct = settings.get("DB_URL");
         try {
             proxy = PoolingProxy.start(
-                    RedisServer.freePort(),
+                    ReservedPorts.next(),
                     URI.create(direct.substring("jdbc:".length())).getPort());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.sidecar.ConservationClient.Outcome;
 import io.redtier.sidecar.ConservationClient.Request;
+import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ class ConservationIT {
 
     static LongStream seeds() {
         long first = Long.getLong("conservation.seed", 1);
-        int usual = "full".equals(System.getProperty("chaos.tier")) ? 10 : 1;
+        int usual = Tier.isFull() ? 10 : 1;
         return LongStream.range(first, first + Integer.getInteger("conservation.seeds", usual));
     }
 

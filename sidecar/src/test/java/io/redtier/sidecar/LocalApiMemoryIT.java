@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.sidecar.api.ApiLimits;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -25,13 +26,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Fills the documented capacity of the local API, in a process with the image's memory that exits if its heap is full. */
 @Timeout(300)
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class LocalApiMemoryIT {
     private static final ApiLimits LIMITS = ApiLimits.DEFAULT;
     private static final Pattern LISTENING = Pattern.compile("local API listens on 127.0.0.1:(\\d+);");

@@ -7,6 +7,7 @@ import io.redtier.runtime.Queue;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.Workers;
 import io.redtier.sidecar.api.ApiLimits;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of docs/local-api.md, each language as one program. */
 @Timeout(120)
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class LocalApiPageIT {
     private static final String POLICIES = """
             caches.products.ttl=1h

@@ -13,6 +13,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real app behind the sidecar, with a real Redis. */
@@ -187,7 +187,7 @@ class SidecarIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void streamsLargeBodies() throws Exception {
         byte[] part = new byte[1 << 20];
         Arrays.fill(part, (byte) 7);

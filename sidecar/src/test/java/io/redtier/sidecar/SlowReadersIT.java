@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.testredis.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Backpressure: writers wait for slow readers, so that the sidecar buffers little. */
 @Timeout(180)
@@ -91,7 +91,7 @@ class SlowReadersIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void answersToHttp10() throws Exception {
         try (Socket client = new Socket("127.0.0.1", sidecar.port())) {
             client.setSoTimeout(30_000);
@@ -129,7 +129,7 @@ class SlowReadersIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void whatAClientWritesToAWebSocketArrives() throws Exception {
         vertx.createWebSocketClient()
                 .connect(sidecar.port(), "127.0.0.1", "/read")

@@ -4,7 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The contract, on each real server that is there, and with real time. */
 @ParameterizedClass
 @MethodSource("programs")
+@NeedsServers
 class RealRedisContractIT extends RedtierContract {
     @Parameter
     String program;

@@ -3,14 +3,13 @@ package io.redtier.apps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +42,7 @@ class AddRedtierPageIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void plainJava() throws Exception {
         assertThat(app("Plain Java").runToItsEnd())
                 .containsSubsequence(
@@ -52,7 +51,7 @@ class AddRedtierPageIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"4.2.1", "3.5.16"})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void springBoot(String version) throws Exception {
         PageApp shop = app("Spring Boot");
         shop.replace("pom.xml", "<version>4.2.1</version>", "<version>" + version + "</version>");
@@ -60,7 +59,7 @@ class AddRedtierPageIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void quarkus() throws Exception {
         servesAndLimits(app("Quarkus"));
     }

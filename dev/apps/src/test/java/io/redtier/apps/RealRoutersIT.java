@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.apps.Spellings.Spelling;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -32,7 +32,7 @@ import redis.clients.jedis.Jedis;
  * other spellings.
  */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class RealRoutersIT {
     private static final Path SOURCES = Path.of("src", "test", "resources", "routers");
     private static final Pattern HANDLER = Pattern.compile("(?i)\r\nX-Handler: (\\w+)");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(EmbeddedClusterExtension.class)
@@ -109,7 +109,7 @@ class DeploymentIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void aRollOutThatIsStuckFailsAtItsDeadlineAndCanBeUndone(EmbeddedCluster cluster) {
         ClusterFixture shop = new ClusterFixture(cluster, "stuck");
         shop.create(REDIS.replace("replicas: 1", "replicas: 1\n  progressDeadlineSeconds: 2"));
@@ -151,7 +151,7 @@ class DeploymentIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void aPauseHoldsTheRollOutButNotTheScale(EmbeddedCluster cluster) {
         ClusterFixture shop = new ClusterFixture(cluster, "paused");
         shop.create(REDIS);
@@ -177,7 +177,7 @@ class DeploymentIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void aReplicaSetLetsGoOfAPodThatIsRelabelledAndTakesItBack(EmbeddedCluster cluster) {
         ClusterFixture shop = new ClusterFixture(cluster, "orphans");
         shop.create(REDIS);

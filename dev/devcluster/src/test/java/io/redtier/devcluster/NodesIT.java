@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Several nodes: where pods go, cordon, and nodes that are lost. */
@@ -116,7 +116,7 @@ class NodesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void podsOfALostNodeLingerUntilItComesBack() {
         create("stays", "nodeSelector: {kubernetes.io/hostname: node-3}");
         create("goes", """

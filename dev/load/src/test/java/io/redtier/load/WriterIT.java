@@ -2,9 +2,8 @@ package io.redtier.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,27 +15,20 @@ class WriterIT {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int PATIENCE_MILLIS = 20_000;
 
-    private Process server;
+    private final RedisServers servers = new RedisServers();
     private Target target;
 
     @BeforeEach
-    void start() throws IOException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
-            port = socket.getLocalPort();
-        }
-        server = new ProcessBuilder("redis-server", "--bind", LOOPBACK, "--port", Integer.toString(port), "--save", "")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+    void start() {
+        int port = servers.primary().port();
         target = new Target(Target.Way.SERVICE, LOOPBACK, port, "", "", "");
     }
 
     @AfterEach
-    void stop() {
-        server.destroyForcibly().onExit().join();
+    void stop() throws IOException {
+        servers.close();
     }
 
-    /** The first writes are tried again until the server is up. */
     @Test
     void everyWriteThatIsGoneIsFoundAndNoOther() {
         Writer writer = new Writer(target, "w-", false);

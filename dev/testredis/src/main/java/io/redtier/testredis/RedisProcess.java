@@ -1,48 +1,77 @@
 package io.redtier.testredis;
 
-import static org.awaitility.Awaitility.await;
-
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.RedisProtocol;
 
-/** A real Redis on a loopback address of its own; dies with the test. */
-public record RedisProcess(String host, Process process) implements AutoCloseable {
+/** A real Redis on the standard port of a dedicated loopback address, outside the networks of embedded clusters. */
+public final class RedisProcess implements AutoCloseable {
     private static final int PORT = 6379;
+    private static final int PATIENCE_MILLIS = 20_000;
 
-    /** @param options directives and their values, as redis-server takes them */
-    public static RedisProcess start(Path directory, String... options) throws IOException {
+    private final String host;
+    private final String password;
+    private final Process process;
+
+    private RedisProcess(String program, Path directory, String host, String password, List<String> options) {
+        this.host = host;
+        this.password = password;
+        List<String> command =
+                new ArrayList<>(List.of(program, "--bind", host, "--port", Integer.toString(PORT), "--save", ""));
+        command.addAll(options);
+        this.process = Processes.start(command, directory.resolve(host + ".log"), this::connect);
+    }
+
+    /** Starts a server without a password. The options are directives and their values, as redis-server takes them. */
+    public static RedisProcess start(Path directory, String... options) {
+        String host = loopbackAddress(201);
+        // Other nodes of a Redis Cluster identify it by its source address.
+        List<String> all = new ArrayList<>(List.of("--bind-source-addr", host));
+        all.addAll(List.of(options));
+        return new RedisProcess("redis-server", directory, host, null, all);
+    }
+
+    public static RedisProcess withPassword(Path directory, String password, String... options) {
+        return withPassword("redis-server", directory, password, options);
+    }
+
+    /** Starts another program than the redis-server on PATH, such as {@link ServerLine#program}. */
+    public static RedisProcess withPassword(String program, Path directory, String password, String... options) {
+        List<String> all = new ArrayList<>(List.of("--requirepass", password));
+        all.addAll(List.of(options));
+        return new RedisProcess(program, directory, loopbackAddress(200), password, all);
+    }
+
+    private static String loopbackAddress(int network) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        String host = "127.201." + random.nextInt(1, 250) + "." + random.nextInt(1, 250);
-        List<String> command = new ArrayList<>(
-                List.of("redis-server", "--bind", host, "--port", Integer.toString(PORT), "--save", ""));
-        // Where others of a Redis Cluster see it come from.
-        command.addAll(List.of("--bind-source-addr", host));
-        command.addAll(List.of(options));
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(host + ".log").toFile())
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        await("Redis on " + host + " answers")
-                .atMost(Duration.ofSeconds(60))
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .until(() -> {
-                    try (Jedis redis = new Jedis(host, PORT)) {
-                        return "PONG".equals(redis.ping());
-                    }
-                });
-        return new RedisProcess(host, process);
+        return "127." + network + "." + random.nextInt(1, 250) + "." + random.nextInt(1, 250);
+    }
+
+    public String host() {
+        return host;
     }
 
     public String address() {
         return host + ":" + PORT;
+    }
+
+    public Process process() {
+        return process;
+    }
+
+    public Jedis connect() {
+        return new Jedis(
+                new HostAndPort(host, PORT),
+                DefaultJedisClientConfig.builder()
+                        .timeoutMillis(PATIENCE_MILLIS)
+                        .password(password)
+                        .protocol(RedisProtocol.RESP2)
+                        .build());
     }
 
     @Override

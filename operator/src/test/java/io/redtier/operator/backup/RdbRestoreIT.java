@@ -10,7 +10,7 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -28,7 +27,7 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 /** New RedisClusters from plain RDB files on a volume. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class RdbRestoreIT {
     private static final int KEYS = 3000;
     private static final String CLUSTER = "mode: Cluster\nshards: 3\nreplicas: 0\nversion: \"7.0\"\n";

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.devcluster.EmbeddedCluster;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,14 +18,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The life of a release by the real helm, from the first chart on, which is kept as {@code redtier-first.tgz}. The operator is the present
  * one throughout.
  */
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class ChartLifeIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);

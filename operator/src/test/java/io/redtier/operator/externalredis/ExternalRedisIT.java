@@ -14,10 +14,10 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.policy.RedisProcess;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.operator.status.Conditions;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
@@ -101,7 +100,7 @@ class ExternalRedisIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void allHaveTheGivenLoginWhereTheServerTakesNoUsers() throws IOException {
         RedisProcess redis = servers.redis();
         try (Jedis jedis = redis.connect()) {
@@ -126,7 +125,7 @@ class ExternalRedisIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void underSentinelsAlsoAfterAFailover() throws IOException {
         RedisProcess primary = servers.redis("--masterauth", ForeignServers.PASSWORD);
         RedisProcess replica = servers.replicaOf(primary);
@@ -152,7 +151,7 @@ class ExternalRedisIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void onARedisCluster() throws IOException {
         List<RedisProcess> nodes = servers.cluster();
         LimitedApp app = start(
@@ -167,7 +166,7 @@ class ExternalRedisIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void byTlsWithACertificateOfTheClient() throws IOException {
         RedisProcess redis = servers.redis();
         GivenCertificates given = servers.encrypt(redis);

@@ -3,8 +3,8 @@ package io.redtier.operator.externalredis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
+import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ public final class ForeignServers implements AutoCloseable {
     }
 
     public RedisProcess redis(String... more) {
-        RedisProcess redis = RedisProcess.start(directory, PASSWORD, more);
+        RedisProcess redis = RedisProcess.withPassword(directory, PASSWORD, more);
         started.push(redis::close);
         return redis;
     }

@@ -12,11 +12,11 @@ import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.publish.Bindings;
 import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.operator.policy.rules.ExternalPolicies;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -37,7 +37,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -65,7 +64,7 @@ class Ipv6ServersIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void standaloneWithTls() throws IOException {
         GivenCertificates given = GivenCertificates.of(HOST);
         Path ca = Files.writeString(directory.resolve("shop.externalredis.managed.ca.crt"), given.authority());

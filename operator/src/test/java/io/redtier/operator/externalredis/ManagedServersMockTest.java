@@ -13,11 +13,11 @@ import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.namespaces.WatchedNamespaces;
 import io.redtier.operator.policy.PolicyWorld;
 import io.redtier.operator.policy.PolicyWorldExtension;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.status.Conditions;
+import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +142,7 @@ class ManagedServersMockTest {
         Path program =
                 Files.writeString(directory.resolve("start"), "#!/bin/sh\nexec redis-server " + file + " \"$@\"\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
-        server = RedisProcess.start(program.toString(), directory, "at-first", "--protected-mode", "no");
+        server = RedisProcess.withPassword(program.toString(), directory, "at-first", "--protected-mode", "no");
         redis = server.connect();
         redis.configSet("requirepass", "");
     }

@@ -10,16 +10,17 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -160,8 +161,8 @@ class ObservationIT {
     }
 
     @Test
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void acceptsASentinelOfValkey() {
-        ServerLine.VALKEY_8_0.assumeHere();
         String sentinel = servers.sentinel(ServerLine.VALKEY_8_0.program(), redis);
         String spec =
                 "mode: Sentinel, endpoints: [{host: %s}], sentinel: {primaryName: mymaster, secretRef: {name: sentinels}}, %s";

@@ -2,7 +2,7 @@ package io.redtier.operator.externalredis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.redtier.operator.policy.RedisProcess;
+import io.redtier.testredis.RedisProcess;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ final class SimulatedService implements AutoCloseable {
         this.profile = profile;
         // Scripts do not pass the proxy.
         String[] withoutMemory = {"--rename-command", "MEMORY", ""};
-        this.redis = RedisProcess.start(
+        this.redis = RedisProcess.withPassword(
                 directory, PASSWORD, profile.disabled().contains("MEMORY") ? withoutMemory : new String[0]);
         this.listener = sockets.createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
         threads.execute(this::accept);

@@ -9,7 +9,7 @@ import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.ForeignServers;
-import io.redtier.operator.policy.RedisProcess;
+import io.redtier.testredis.RedisProcess;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;

@@ -16,7 +16,7 @@ import io.redtier.operator.externalredis.ForeignServers;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.externalredis.Servers;
 import io.redtier.operator.leaderelection.Fence;
-import io.redtier.operator.policy.RedisProcess;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -85,7 +85,7 @@ abstract class MigrationFixture {
                 "--dbfilename",
                 "copy-" + others.size() + ".rdb"));
         arguments.addAll(List.of(more));
-        RedisProcess copy = RedisProcess.start(directory, "of-the-copy", arguments.toArray(String[]::new));
+        RedisProcess copy = RedisProcess.withPassword(directory, "of-the-copy", arguments.toArray(String[]::new));
         others.add(copy);
         awaitLink(copy);
         return copy;

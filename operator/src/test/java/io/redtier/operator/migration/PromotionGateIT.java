@@ -8,7 +8,7 @@ import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.audit.SettingsComparison;
-import io.redtier.operator.policy.RedisProcess;
+import io.redtier.testredis.RedisProcess;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static io.redtier.operator.migration.MigrationFixture.on;
 import static io.redtier.operator.migration.MigrationFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.RedisProcess;
+import io.redtier.testredis.RedisProcess;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;

@@ -2,11 +2,10 @@ package io.redtier.operator.policy;
 
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An API server that is out of reach for longer than a reconciliation is tried again. */
@@ -23,7 +22,7 @@ class ApiOutageIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void whatCouldNotBeWrittenThenIsWrittenLater() {
         world.objects().shop("outage");
         world.lose("/outage/configmaps/");

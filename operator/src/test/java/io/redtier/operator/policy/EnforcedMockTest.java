@@ -6,13 +6,13 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,7 +113,7 @@ class EnforcedMockTest {
     /** @param readyPods where such a workload says how many of its pods are ready */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"Deployment, readyReplicas", "StatefulSet, readyReplicas", "DaemonSet, numberReady"})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aReadyPodThatDoesNotReportKeepsAPolicyFromBeingEnforced(String kind, String readyPods) {
         String namespace = "enforced-" + kind.toLowerCase(Locale.ROOT);
         Workload workload = new Workload(namespace, kind, "catalog");

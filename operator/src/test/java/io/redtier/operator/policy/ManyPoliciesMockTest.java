@@ -3,14 +3,13 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Many policies of one workload share the work on its document. */
 @ExtendWith(PolicyWorldExtension.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 record ManyPoliciesMockTest(PolicyWorld world) {
 
     private static final int POLICIES = 20;

@@ -16,6 +16,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -195,7 +196,8 @@ class MoveToCopyMockTest {
     }
 
     private RedisProcess start(String name, String... arguments) throws IOException {
-        return RedisProcess.start(Files.createDirectory(directory.resolve(name)), PolicyWorld.PASSWORD, arguments);
+        return RedisProcess.withPassword(
+                Files.createDirectory(directory.resolve(name)), PolicyWorld.PASSWORD, arguments);
     }
 
     private static String offset(Jedis redis) {

@@ -9,6 +9,7 @@ import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.testredis.RedisProcess;
 
 /** The Kubernetes objects of {@link MoveToCopyMockTest}. */
 final class MoveToCopyObjects {

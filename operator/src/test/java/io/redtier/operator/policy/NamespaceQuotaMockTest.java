@@ -3,13 +3,12 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.policy.CachePolicy;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 
@@ -64,7 +63,7 @@ class NamespaceQuotaMockTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void reportsBeyondTheLimitAreNotReadAndItsPolicySaysSo() {
         objects.shop("talkative");
         objects.cachePolicy("talkative", "catalog", REDIS, "talkative:", PRODUCTS);

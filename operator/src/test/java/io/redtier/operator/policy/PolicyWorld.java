@@ -44,6 +44,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.RedisProcess;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public final class PolicyWorld implements AutoCloseable {
     private final MeterRegistry metrics = new SimpleMeterRegistry();
 
     PolicyWorld(Path directory) {
-        redis = RedisProcess.start(directory, PASSWORD);
+        redis = RedisProcess.withPassword(directory, PASSWORD);
         cluster = EmbeddedCluster.builder()
                 .directory(directory.resolve("cluster"))
                 .plainClient()

@@ -18,6 +18,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class RunningInstanceIT {
     @Test
     void theLastPolicyEndsItsLimitsAndTheNextOneIsTaken() throws IOException {
         Files.writeString(Files.createDirectory(directory.resolve("binding")).resolve("shop.shop.password"), PASSWORD);
-        try (RedisProcess redis = RedisProcess.start(directory, PASSWORD)) {
+        try (RedisProcess redis = RedisProcess.withPassword(directory, PASSWORD)) {
             Map<String, ClusterEntry> clusters = Map.of(
                     SHOP.text(),
                     new ClusterEntry(

@@ -17,7 +17,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Lookup;
@@ -26,6 +25,7 @@ import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -59,7 +58,7 @@ class ShardedPolicyIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anInstanceTakesItsPolicyAndTheChangesOfIt() throws IOException {
         apply("""
                 apiVersion: v1

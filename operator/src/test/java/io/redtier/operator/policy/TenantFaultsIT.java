@@ -18,6 +18,7 @@ import io.redtier.operator.usage.ClusterSampler;
 import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.Owner;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,7 +43,7 @@ class TenantFaultsIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        server = RedisProcess.start(directory, PASSWORD);
+        server = RedisProcess.withPassword(directory, PASSWORD);
     }
 
     @AfterAll

@@ -2,7 +2,6 @@ package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.acl.WorkloadUser;
@@ -10,6 +9,9 @@ import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.ServerLine;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Every command that a server knows is either one that workloads may run, or refused for a reason. Whoever brings a new server hears
  * here of its new commands.
  */
+@NeedsServers
 class WorkloadCommandsIT {
 
     private static final String PASSWORD = "secret";
@@ -52,8 +55,7 @@ class WorkloadCommandsIT {
     @ParameterizedTest
     @EnumSource
     void everyCommandIsAllowedOrRefusedForAReason(ServerLine server) {
-        server.assumeHere();
-        try (RedisProcess redis = RedisProcess.start(server.program(), directory, PASSWORD);
+        try (RedisProcess redis = RedisProcess.withPassword(server.program(), directory, PASSWORD);
                 Jedis jedis = redis.connect()) {
             AclUser user = AclUser.withPassword(
                     WorkloadUser.name(CATALOG), "app", WorkloadUser.rules(CATALOG, new TreeSet<>(Set.of("catalog:"))));

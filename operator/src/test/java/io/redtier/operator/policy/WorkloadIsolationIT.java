@@ -18,8 +18,8 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.Slow;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -28,7 +28,6 @@ import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -86,7 +85,7 @@ class WorkloadIsolationIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void underSentinelAlsoAfterAFailoverAndOnANewNode() {
         start("isolated-sentinel", "mode: Sentinel, replicas: 1, sentinel: {downAfter: 5s, failoverTimeout: 5s}");
         assertIsolated("isolated-sentinel");

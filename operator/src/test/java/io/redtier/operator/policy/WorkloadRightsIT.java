@@ -9,6 +9,7 @@ import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +52,7 @@ class WorkloadRightsIT {
 
     @Test
     void itDoesWhatItsPoliciesNeedAndNothingElse() {
-        try (RedisProcess server = RedisProcess.start(directory, PASSWORD)) {
+        try (RedisProcess server = RedisProcess.withPassword(directory, PASSWORD)) {
             AclUser user = user("catalog:", "rl:shop:limits:");
             redis.define(
                     new ClusterEndpoint(List.of(server.host()), List.of(), PASSWORD, Transport.PLAIN),
@@ -67,7 +68,7 @@ class WorkloadRightsIT {
     void itStartsWithALineOfTheConfigurationJustTheSame() throws Exception {
         AclUser user = user("catalog:", "rl:shop:limits:");
         Path conf = Files.writeString(directory.resolve("users.conf"), user.line() + "\n");
-        try (RedisProcess server = RedisProcess.start(directory, PASSWORD, "--include", conf.toString());
+        try (RedisProcess server = RedisProcess.withPassword(directory, PASSWORD, "--include", conf.toString());
                 Jedis jedis = as(server, user)) {
             Isolation.assertHolds(jedis, CATALOG);
         }
@@ -75,7 +76,7 @@ class WorkloadRightsIT {
 
     @Test
     void rulesThatChangeCutNobodyOff() throws Exception {
-        try (RedisProcess server = RedisProcess.start(directory, PASSWORD)) {
+        try (RedisProcess server = RedisProcess.withPassword(directory, PASSWORD)) {
             AclUser before = user("catalog:");
             try (Jedis admin = server.connect()) { // as earlier operators did, by category
                 List<String> rules = new ArrayList<>(before.definition());

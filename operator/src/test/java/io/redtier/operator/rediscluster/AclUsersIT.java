@@ -13,11 +13,10 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -52,7 +51,7 @@ class AclUsersIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void underSentinelAUserIsThereAfterAFailoverAndOnANodeThatIsNew() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "acl-sentinel", SENTINEL + REPORTS)) {
             secret(shop, "admin", "of everything");
@@ -93,7 +92,7 @@ class AclUsersIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void whoIsWrongIsNamedAndEverybodyElseIsInForce() {
         String standalone = """
                 mode: Standalone
@@ -144,7 +143,7 @@ class AclUsersIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void inModeClusterAUserIsOnEveryNodeAlsoOnANewOne() {
         String sharded = """
                 mode: Cluster

@@ -13,13 +13,12 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A RedisCluster is deleted with {@code --cascade=orphan} and applied again. */
 @QuarkusTest
@@ -65,7 +64,7 @@ class AdoptionIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void theServiceFollowsAFailoverAfterTheAdoption() {
         String spec = SPEC + "mode: Sentinel\nreplicas: 1\nauth: {enabled: false}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "adopt-sentinel", spec)) {

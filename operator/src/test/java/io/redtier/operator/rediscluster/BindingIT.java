@@ -11,12 +11,11 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
@@ -86,7 +85,7 @@ class BindingIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aPasswordIsTakenOutOfASecretThatAllowsItOrThatAnEarlierOperatorTook() {
         String users = "auth: {users: [{name: reports, passwordSecretRef: {name: reports}, commands: [\"+get\"]}]}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "consent", SPEC)) {

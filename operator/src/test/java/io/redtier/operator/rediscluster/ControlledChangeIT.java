@@ -11,7 +11,7 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -65,7 +64,7 @@ class ControlledChangeIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anUpgradeOfModeSentinelLosesNothingAndAClientWithRetriesSeesNoError() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "upgrade", SENTINEL)) {
             shop.awaitHealthy();
@@ -87,7 +86,7 @@ class ControlledChangeIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anUpgradeOfModeStandaloneLosesNothingAndAClientWithRetriesSeesNoError() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "upgrade-one", STANDALONE)) {
             shop.awaitHealthy();
@@ -103,7 +102,7 @@ class ControlledChangeIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anUpgradeOfModeClusterLosesNothingAndAClientWithRetriesSeesNoError() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "upgrade-shards", CLUSTER)) {
             shop.awaitHealthy();

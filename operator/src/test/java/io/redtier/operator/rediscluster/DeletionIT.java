@@ -13,13 +13,12 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What is left of a RedisCluster that is deleted. */
 @QuarkusTest
@@ -44,7 +43,7 @@ class DeletionIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void nothingIsLeftWhereVolumesAreToGoThoughRedisIsSilent() {
         ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "delete", SPEC);
         shop.awaitHealthy();

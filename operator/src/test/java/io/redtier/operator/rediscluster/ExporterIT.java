@@ -13,7 +13,7 @@ import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
 import io.redtier.operator.MetricsTable;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +23,6 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 /** Metrics of Redis by the real exporter, and Redis without it. */
@@ -93,7 +92,7 @@ class ExporterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void itVerifiesRedisAndFollowsItsPasswords() {
         String spec = SPEC + "tls: {enabled: true}\nexporter: {enabled: true}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "exported-tls", spec)) {
@@ -112,7 +111,7 @@ class ExporterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void itFollowsRedisToTlsAndBack() {
         String spec = SPEC + "exporter: {enabled: true}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "exported-moving", spec)) {

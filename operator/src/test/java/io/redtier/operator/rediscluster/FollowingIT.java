@@ -11,12 +11,11 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.externalredis.ForeignServers;
-import io.redtier.operator.policy.RedisProcess;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
@@ -38,7 +37,7 @@ class FollowingIT {
     Path directory;
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void checksCopiesFollowsAndPromotes() {
         try (ForeignServers servers = new ForeignServers(directory);
                 ClusterUnderTest shop =

@@ -13,9 +13,9 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.tls.CertManager;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
+import io.redtier.testredis.Slow;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -23,7 +23,6 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.UnifiedJedis;
 
 /** RedisClusters with certificates that the operator has not made. */
@@ -40,7 +39,7 @@ class GivenCertificateIT {
 
     /** cert-manager itself is played by the test: it issues what its object Certificate asks for. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void certManagerIsAskedForACertificateThatNamesTheNodes() throws CertificateException {
         kubernetes.client().resource(CertManager.DEFINITION).serverSideApply();
         String spec = "mode: Sentinel\nreplicas: 2\nmemory: {maxMemory: 64Mi}\n"
@@ -78,7 +77,7 @@ class GivenCertificateIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void theCertificateAndItsSecretAreDeletedWithCertManagerAndWithTheRedisCluster() {
         KubernetesClient client = kubernetes.client();
         client.resource(CertManager.DEFINITION).serverSideApply();

@@ -12,12 +12,11 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ClientKillParams;
@@ -116,7 +115,7 @@ class LiveConfigIT {
      * {@code dynamic-hz}.
      */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void maxclientsIsRaisedOnAPrimaryThatRejectsTheOperator() {
         List<Jedis> clients = new ArrayList<>();
         try (ClusterUnderTest shop =
@@ -178,7 +177,7 @@ class LiveConfigIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void whatOnlyAStartTakesUpRestartsThePodsAndIsTakenBackWhenTheyDoNotStart() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "start", STANDALONE.formatted(""))) {
             shop.awaitHealthy();

@@ -12,14 +12,13 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.testredis.Slow;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 /** {@code spec.maintenanceWindow}: what disrupts clients waits until it opens, and nothing else does. */
@@ -35,7 +34,7 @@ class MaintenanceIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anotherImageWaitsWhileRepairsAndSettingsDoNot() {
         String spec = """
                 mode: Sentinel
@@ -83,7 +82,7 @@ class MaintenanceIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anotherNumberOfShardsWaits() {
         String spec = """
                 mode: Cluster

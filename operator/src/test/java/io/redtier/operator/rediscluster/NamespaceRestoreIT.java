@@ -17,8 +17,8 @@ import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
 import io.redtier.operator.PasswordEntry;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.status.Conditions;
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -35,7 +34,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /** A namespace is restored in the manner of Velero, in its place or alongside its original. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class NamespaceRestoreIT {
 
     private static final String SPEC = """

@@ -13,10 +13,9 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The NetworkPolicy of a RedisCluster through its life. The embedded cluster keeps the object and enforces nothing. */
 @QuarkusTest
@@ -100,7 +99,7 @@ class NetworkPolicyIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void oneOfSomebodyElseIsNamedAndLeftAlone() {
         kubernetes
                 .client()

@@ -14,12 +14,11 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.model.RetainedVolumes.VolumeNote;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A RedisCluster is deleted and applied again with another spec, on the volumes that were kept. */
 @QuarkusTest
@@ -61,7 +60,7 @@ class RecreationIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void volumesOfModeClusterWaitForThatMode() {
         String sharded = SPEC.formatted("Cluster", 0, "AppendOnly") + "cluster: {nodeTimeout: 2s}\nshards: ";
         AcknowledgedWrites writes;
@@ -84,7 +83,7 @@ class RecreationIT {
 
     /** The way back to an operator that can't change the StatefulSet of a later one. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aStatefulSetThatIsRemovedWithoutItsPodsIsMadeAnewAndTakesThemOver() {
         try (ClusterUnderTest shop = open("orphans", SPEC.formatted("Sentinel", 1, "AppendOnly"))) {
             shop.awaitHealthy();

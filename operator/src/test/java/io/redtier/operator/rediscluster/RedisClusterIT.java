@@ -15,7 +15,7 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.OperatorConfig;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Map;
@@ -24,7 +24,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 /** A single node: what a user may write, and what they read when it was wrong. */
@@ -79,7 +78,7 @@ class RedisClusterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aMissingPasswordIsNamedAndTheClusterFormsOnceItIsThere() {
         String given = SPEC + "auth: {passwordSecretRef: {name: mine}}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "password", given)) {

@@ -14,7 +14,7 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,7 +23,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 
 /** One edit takes replicas away and needs new pods, of nodes that keep everything in memory, while a client writes. */
@@ -65,7 +64,7 @@ class SeveralChangesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void replicasOfModeClusterGoWhenTheirPrimariesHaveBeenReplaced() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "edit-shards", CLUSTER.formatted(1, 160))) {
             shop.awaitHealthy();
@@ -93,7 +92,7 @@ class SeveralChangesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aReplicaOfModeSentinelGoesAndTheOtherOneTakesOver() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "edit-sentinel", SENTINEL.formatted(2, 160))) {
             shop.awaitHealthy();

@@ -9,13 +9,12 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -65,7 +64,7 @@ class ShardsChangeIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void podsThatFindNoMachineCanBeTakenBackThoughDataIsOnDisk() {
         kubernetes.client().resource("""
                         apiVersion: storage.k8s.io/v1
@@ -104,7 +103,7 @@ class ShardsChangeIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void fewerShardsThanTheDataNeedsAreRefusedAndSaidWhy() {
         String tight = SPEC.replace("shards: 3", "shards: 4")
                 .replace("replicas: 1", "replicas: 0")

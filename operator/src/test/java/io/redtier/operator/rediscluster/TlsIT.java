@@ -12,14 +12,14 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.runtime.tls.NodeSocketFactory;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,14 +91,14 @@ class TlsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aRunningOneMovesToTlsAndBackWhileClientsWrite() {
         moves("Standalone");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Sentinel", "Cluster"})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void soDoesOneOfEachOtherMode(String mode) {
         moves(mode);
     }
@@ -140,7 +140,7 @@ class TlsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"Standalone", "Sentinel"})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aNewAuthorityAndAllCertificatesOfItComeWhileClientsWrite(String mode) {
         String spec = SPECS.get(mode) + "version: \"7.0\"\ntls: {enabled: true}\n";
         String namespace = "renewed-" + mode.toLowerCase(Locale.ROOT);
@@ -183,7 +183,7 @@ class TlsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void clientsWithoutACertificateAreRefusedWhereOneIsRequired() {
         String spec = SPECS.get("Sentinel") + "version: \"7.0\"\ntls: {clientCertificates: Required}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "client-certificates", spec)) {

@@ -11,18 +11,17 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** {@code autoMinorUpgrade}: versions of the platform team's catalogue. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class UpdatesIT {
 
     private static final String SPEC = """

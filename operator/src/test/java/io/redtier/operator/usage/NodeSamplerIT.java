@@ -14,15 +14,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.ServerLine;
-import io.redtier.operator.policy.RedisProcess;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -62,7 +62,7 @@ class NodeSamplerIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void findsFewBigKeysAmongAMillionSmallOnesAndThenAFloodWithinOneRound() throws InterruptedException {
         start(ServerLine.REDIS_7_0, "--enable-debug-command", "yes");
         redis.sendCommand(() -> "DEBUG".getBytes(ISO_8859_1), "POPULATE", "1000000", "shop:products:{1}", "20");
@@ -101,7 +101,8 @@ class NodeSamplerIT {
 
     /** Valkey scans slot by slot, and all keys of a queue are in one slot. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void isNotMisledByKeysOfOneSlotInClusterMode() throws InterruptedException {
         start(ServerLine.VALKEY_8_0, "--cluster-enabled", "yes");
         redis.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");
@@ -136,8 +137,8 @@ class NodeSamplerIT {
         assertThat(round().of(BANNERS).keys()).isEqualTo(100);
 
         // A node that loses all its slots to a higher epoch becomes a replica, as in a failover.
-        try (RedisProcess successor =
-                        RedisProcess.start(ServerLine.REDIS_7_0.program(), other, "other", "--cluster-enabled", "yes");
+        try (RedisProcess successor = RedisProcess.withPassword(
+                        ServerLine.REDIS_7_0.program(), other, "other", "--cluster-enabled", "yes");
                 Jedis next = successor.connect()) {
             next.sendCommand(Protocol.Command.CLUSTER, "SET-CONFIG-EPOCH", "100");
             next.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");
@@ -197,8 +198,7 @@ class NodeSamplerIT {
     }
 
     private void start(ServerLine line, String... options) {
-        line.assumeHere();
-        server = RedisProcess.start(line.program(), directory, "secret", options);
+        server = RedisProcess.withPassword(line.program(), directory, "secret", options);
         redis = server.connect();
     }
 

@@ -11,7 +11,7 @@ import io.redtier.devcluster.apiserver.http.ServerCertificate;
 import io.redtier.operator.WebhookFiles;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.NamespaceLimitsCache;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
@@ -28,7 +28,6 @@ import java.util.concurrent.Future;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The webhook as API servers see it. */
 class WebhookServerMockTest {
@@ -115,7 +114,7 @@ class WebhookServerMockTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void twoHundredPodsAtOnceAllGetTheirSidecar() throws Exception {
         start();
         ApiServerMock api = new ApiServerMock(port, certificate);

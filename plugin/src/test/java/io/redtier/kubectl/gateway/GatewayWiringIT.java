@@ -13,6 +13,7 @@ import io.redtier.kubectl.probe.Verification;
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -268,7 +268,7 @@ class GatewayWiringIT {
 
     @ParameterizedTest
     @EnumSource
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void unusualRequestsDoNotMakeTheWiringFailOpen(Gateway gateway) {
         InetSocketAddress site = gateways.site(gateway, failsOpen);
         int upload = 2 << 20;

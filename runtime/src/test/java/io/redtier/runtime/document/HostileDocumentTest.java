@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redtier.runtime.testing.FewerTries;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,6 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -104,7 +103,7 @@ class HostileDocumentTest {
                 "/revision"
             })
     @Timeout(60)
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void endlessValues(String pointer) throws IOException {
         for (String part : List.of("9", "a", "1h", ":", "/", " ", "{")) {
             JsonNode document = JSON.readTree(PolicyDocumentsTest.example());
@@ -120,7 +119,7 @@ class HostileDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"{}", "1", "\"x\"", "{\"http\":{\"paths\":[1,2,3]}}"})
     @Timeout(60)
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void manyMistakes(String entry) {
         StringBuilder json = new StringBuilder("{\"caches\":{");
         for (int i = 0; json.length() < MIB; i++) {

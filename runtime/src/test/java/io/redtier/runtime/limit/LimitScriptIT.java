@@ -1,7 +1,6 @@
 package io.redtier.runtime.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -14,7 +13,9 @@ import io.redtier.runtime.limit.LimitTrial.Request;
 import io.redtier.runtime.limit.LimitTrial.Step;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.FewerTries;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,8 +54,9 @@ class LimitScriptIT {
     }
 
     @Test
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void otherServersAreTestedToo() {
-        assumeThat(RedisServers.others()).as(RedisServers.NO_OTHERS).isNotEmpty();
+        assertThat(RedisServers.others()).isNotEmpty();
     }
 
     @AfterContainer

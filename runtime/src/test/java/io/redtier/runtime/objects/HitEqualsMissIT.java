@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.runtime.testing.Tier;
+import io.redtier.testredis.Tier;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

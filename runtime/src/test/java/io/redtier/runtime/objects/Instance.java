@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.lang.reflect.Type;
 
 /** One instance of an application with the cache {@code products}. */

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.redtier.runtime.testing;
 
+import io.redtier.testredis.Tier;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;

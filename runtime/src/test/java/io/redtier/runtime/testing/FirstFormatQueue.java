@@ -1,5 +1,6 @@
 package io.redtier.runtime.testing;
 
+import io.redtier.testredis.RedisServers;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.Jedis;

@@ -9,6 +9,7 @@ import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Redtier;
+import io.redtier.testredis.RedisServers;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

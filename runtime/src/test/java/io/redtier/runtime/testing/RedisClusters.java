@@ -2,7 +2,8 @@ package io.redtier.runtime.testing;
 
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.runtime.testing.RedisServers.Server;
+import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.RedisServers.Server;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

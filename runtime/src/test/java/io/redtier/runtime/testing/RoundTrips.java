@@ -1,5 +1,6 @@
 package io.redtier.runtime.testing;
 
+import io.redtier.testredis.RedisServers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

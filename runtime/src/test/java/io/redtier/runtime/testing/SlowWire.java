@@ -1,5 +1,6 @@
 package io.redtier.runtime.testing;
 
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

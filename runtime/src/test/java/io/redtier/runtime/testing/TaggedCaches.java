@@ -3,6 +3,7 @@ package io.redtier.runtime.testing;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.RedisServers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -8,6 +8,7 @@ import io.opentelemetry.context.Scope;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.testredis.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,13 +23,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Plain Java applications in their own JVMs, with and without OpenTelemetry. */
 @Timeout(300)
 class AgentIT {
-    private static final String SLOW = "only with ./redtier test --full";
     private static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(File.pathSeparator));
     private static final Predicate<String> OPENTELEMETRY = jar -> jar.contains("/io/opentelemetry/");
@@ -42,14 +41,14 @@ class AgentIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = SLOW)
+    @Slow
     void withTheAgentEachLoaderRunsInItsCallersTrace() throws IOException {
         assertThat(run(Traced.class, jar -> true, agent()))
                 .contains("all 200 loaders ran in their own trace", "'cache load values'");
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = SLOW)
+    @Slow
     void theAgentWithoutTheApiCausesAWarning() throws IOException {
         assertThat(run(Untraced.class, OPENTELEMETRY.negate(), agent()))
                 .contains("read value", "add io.opentelemetry:opentelemetry-api");

@@ -10,6 +10,7 @@ import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.sample.ShopBackends;
 import io.redtier.sample.ShopUser;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -27,7 +28,6 @@ import java.util.UUID;
 import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,7 +70,7 @@ class OddInputIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void everyEndpointAnswersAnyRequestAndNamesTheFieldThatIsWrong() throws Exception {
         List<Endpoint> endpoints = new ArrayList<>(Endpoint.ofShop());
         assertThat(endpoints)

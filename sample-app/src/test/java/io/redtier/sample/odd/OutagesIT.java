@@ -16,6 +16,7 @@ import io.redtier.sample.PoolingProxy;
 import io.redtier.sample.RedisServer;
 import io.redtier.sample.ShopBackends;
 import io.redtier.sample.ShopUser;
+import io.redtier.testredis.Slow;
 import io.restassured.response.Response;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,14 +38,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** README.md tells of each endpoint whether it goes on without Redis, and without PostgreSQL; and so it is. */
 @QuarkusTest
 @WithTestResource(
         value = ShopBackends.class,
         initArgs = @io.quarkus.test.common.ResourceArg(name = ShopBackends.IMPATIENT, value = "true"))
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class OutagesIT {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[A-Z]+ /.*`) \\| (.+?) \\| (.+?) \\|$");
     private static final String GOES_ON = "goes on";

@@ -7,6 +7,7 @@ import io.redtier.httprules.cache.CacheControlParser;
 import io.redtier.httprules.cache.RequestCacheControl;
 import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.limit.PathPattern;
+import io.redtier.testredis.Slow;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
@@ -16,7 +17,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -149,7 +149,7 @@ class HostileHeadersTest {
     @ParameterizedTest
     @ValueSource(strings = {",", "\"", "\\", "=", "a,", "a=\"", "9", "*", "W/\"a\",", "host=", "/", "a/", "..", "%41"})
     @Timeout(60)
-    @EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+    @Slow
     void twoMebibytes(String part) {
         String text = part.repeat(TWO_MIB / part.length());
         MultiMap headers = MultiMap.caseInsensitiveMultiMap()

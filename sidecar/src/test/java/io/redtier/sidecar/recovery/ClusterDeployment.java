@@ -2,7 +2,7 @@ package io.redtier.sidecar.recovery;
 
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.testing.RedisClusters;
-import io.redtier.runtime.testing.RestartableRedis;
+import io.redtier.testredis.RestartableRedis;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

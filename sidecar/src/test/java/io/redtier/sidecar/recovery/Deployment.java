@@ -3,7 +3,7 @@ package io.redtier.sidecar.recovery;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.ClusterEntry;
-import io.redtier.runtime.testing.RestartableRedis;
+import io.redtier.testredis.RestartableRedis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

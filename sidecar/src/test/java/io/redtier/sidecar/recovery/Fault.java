@@ -3,7 +3,7 @@ package io.redtier.sidecar.recovery;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.ClusterEntry.Mode;
-import io.redtier.runtime.testing.RestartableRedis;
+import io.redtier.testredis.RestartableRedis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

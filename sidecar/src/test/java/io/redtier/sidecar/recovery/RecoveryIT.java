@@ -3,6 +3,7 @@ package io.redtier.sidecar.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.document.ClusterEntry.Mode;
+import io.redtier.testredis.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,7 @@ class RecoveryIT {
     private static final long QUICK_SEED = 13565;
 
     private static final long FIRST_SEED = Long.getLong("recovery.seed", QUICK_SEED);
-    private static final int SEEDS =
-            Integer.getInteger("recovery.seeds", "full".equals(System.getProperty("chaos.tier")) ? 12 : 1);
+    private static final int SEEDS = Integer.getInteger("recovery.seeds", Tier.isFull() ? 12 : 1);
     private static final int PARALLEL = Integer.getInteger("recovery.parallel", 3);
 
     /** For the classes that only failures load. */

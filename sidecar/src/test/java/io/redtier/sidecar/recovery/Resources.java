@@ -1,6 +1,6 @@
 package io.redtier.sidecar.recovery;
 
-import io.redtier.runtime.testing.RestartableRedis;
+import io.redtier.testredis.RestartableRedis;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

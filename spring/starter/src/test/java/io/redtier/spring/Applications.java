@@ -2,7 +2,7 @@ package io.redtier.spring;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.util.UUID;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

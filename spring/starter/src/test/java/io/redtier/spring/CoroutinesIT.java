@@ -12,7 +12,7 @@ import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

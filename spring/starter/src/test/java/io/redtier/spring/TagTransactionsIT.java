@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
-import io.redtier.runtime.testing.RedisServers;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

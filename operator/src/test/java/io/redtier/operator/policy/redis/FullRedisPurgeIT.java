@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.operator.connection.Transport;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.rules.PolicyReader;
@@ -14,6 +13,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.TagCalls;
 import io.redtier.runtime.document.TagNames;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ class FullRedisPurgeIT {
         RedisDocuments documents = new RedisDocuments(
                 Settings.with(Map.of("redtier.redis.connect-timeout", "20s", "redtier.redis.read-timeout", "20s"))
                         .operator());
-        try (RedisProcess redis = RedisProcess.start(directory, PASSWORD);
+        try (RedisProcess redis = RedisProcess.withPassword(directory, PASSWORD);
                 Jedis jedis = redis.connect()) {
             ClusterEndpoint endpoint = new ClusterEndpoint(List.of(redis.host()), List.of(), PASSWORD, Transport.PLAIN);
             documents.invalidateTags(endpoint, CACHES, TagNames.hashes(List.of("earlier")));

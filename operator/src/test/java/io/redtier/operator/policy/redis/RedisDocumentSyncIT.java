@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.connection.Transport;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.Generations;
@@ -16,6 +15,7 @@ import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,7 @@ class RedisDocumentSyncIT {
 
     @BeforeEach
     void start() {
-        redis = RedisProcess.start(directory, PASSWORD);
+        redis = RedisProcess.withPassword(directory, PASSWORD);
     }
 
     @AfterEach
@@ -136,7 +136,7 @@ class RedisDocumentSyncIT {
     @Test
     void looksAtOnceWhenThePrimaryHasMoved() {
         publish(route());
-        try (RedisProcess promoted = RedisProcess.start(directory, PASSWORD);
+        try (RedisProcess promoted = RedisProcess.withPassword(directory, PASSWORD);
                 Jedis jedis = promoted.connect()) {
             publish(Map.of(SHOP, new ClusterEndpoint(List.of(promoted.host()), List.of(), PASSWORD, Transport.PLAIN)));
             assertThat(jedis.get(KEY)).isEqualTo(JSON);
@@ -145,7 +145,7 @@ class RedisDocumentSyncIT {
 
     @Test
     void saysWhatKeepsItFromWritingAndTriesAgainAfterThePause() {
-        try (RedisProcess replica = RedisProcess.start(
+        try (RedisProcess replica = RedisProcess.withPassword(
                 directory, PASSWORD, "--replicaof", redis.host() + " 6379", "--masterauth", PASSWORD)) {
             await("the replica has loaded what its primary sent")
                     .atMost(Duration.ofSeconds(30))
@@ -180,13 +180,13 @@ class RedisDocumentSyncIT {
         redis.close();
         assertThat(mirror.remove(SHOP, route().get(SHOP), problems)).isFalse();
         assertThat(problems.get(SHOP)).contains(redis.host());
-        redis = RedisProcess.start(directory, PASSWORD);
+        redis = RedisProcess.withPassword(directory, PASSWORD);
     }
 
     @Test
     void tellsEveryPrimaryOfTheUserAndTheReplicasThatAnswer() {
         AclUser user = AclUser.withPassword("redtier-app.x", "app", List.of("+ping"));
-        try (RedisProcess other = RedisProcess.start(directory, PASSWORD)) {
+        try (RedisProcess other = RedisProcess.withPassword(directory, PASSWORD)) {
             String gone = "127.99.99.99";
             mirror.allow(
                     Map.of(

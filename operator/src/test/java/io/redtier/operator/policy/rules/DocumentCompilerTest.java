@@ -11,11 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.operator.policy.rules.Resolution.InForce;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.Slow;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What gets into the document, and what stays in it. */
 class DocumentCompilerTest {
@@ -61,7 +60,7 @@ class DocumentCompilerTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void ofPoliciesThatDoNotFitTheNewestAreRefused() {
         Given many = Given.catalog().safeCluster();
         for (int i = 0; i < 4000; i++) {

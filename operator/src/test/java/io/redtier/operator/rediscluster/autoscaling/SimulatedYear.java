@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.autoscaling;
 
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.redtier.testredis.Slow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
@@ -12,7 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>A seed fixes the choices, but not the timing of the servers. {@code -Daccidents.servers=3,17} selects seeds.
  */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow(minutes = 24)
 class AccidentsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(AccidentsChaosIT.class);

@@ -7,11 +7,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.load.Tally;
 import io.redtier.load.Writer;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,13 +31,13 @@ class AddressesChaosIT {
     }
 
     static Stream<Mode> withReplicas() {
-        return Tier.modes(Mode.Sentinel, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Cluster);
     }
 
     /** In the full tier only; ExchangedAddressesIT shows the same of nodes without Kubernetes. */
     @ParameterizedTest
     @MethodSource("withReplicas")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void exchanged(Mode mode) {
         exchange(mode, Fault.AddressesExchanged, "exchange", "");
     }
@@ -44,7 +45,7 @@ class AddressesChaosIT {
     /** Whoever comes there is let in. */
     @ParameterizedTest
     @MethodSource("withReplicas")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void exchangedWithoutPasswords(Mode mode) {
         exchange(mode, Fault.OpenAddressesExchanged, "open", "auth: {enabled: false}\n");
     }

@@ -12,13 +12,13 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.load.Writer;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -28,7 +28,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * other.
  */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class ApprovalChaosIT {
 
     /** In which the operator looks at least twice. */

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.devcluster.Faults;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.ServerLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,12 +26,12 @@ class CrashChaosIT {
     }
 
     static Stream<Mode> withReplicas() {
-        return Tier.modes(Mode.Sentinel, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Cluster);
     }
 
     @ParameterizedTest
     @EnumSource
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void killed(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("killed", mode, mode.onDisk())) {
             killPrimary(arena, shop, mode);
@@ -68,7 +69,7 @@ class CrashChaosIT {
 
     @ParameterizedTest
     @MethodSource("withReplicas")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void frozenAndResumed(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("frozen", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.PrimaryFrozen, () -> {
@@ -83,7 +84,7 @@ class CrashChaosIT {
 
     @ParameterizedTest
     @EnumSource(names = {"Sentinel", "Cluster"})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void backWithItsOldData(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("stale", mode, mode.onDisk())) {
             Trial.run(shop, mode, Fault.StalePrimaryReturns, () -> {

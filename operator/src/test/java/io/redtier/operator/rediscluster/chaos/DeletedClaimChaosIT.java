@@ -7,17 +7,17 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redtier.crds.rediscluster.Phase;
 import io.redtier.load.Writer;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 
 /** All PersistentVolumeClaims of a running RedisCluster are deleted. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class DeletedClaimChaosIT {
 
     private final Arena arena;

@@ -9,8 +9,9 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,12 +32,12 @@ class DiskFullChaosIT {
     }
 
     static Stream<Mode> allModes() {
-        return Tier.modes(Mode.Sentinel, Mode.Standalone, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Standalone, Mode.Cluster);
     }
 
     @ParameterizedTest
     @MethodSource("allModes")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void theDiskOfThePrimaryIsFullAndFreeAgain(Mode mode) {
         String spec = mode.inMemory()
                 + "persistence: {mode: AppendOnly, size: 20Mi, storageClassName: limited, reclaimPolicy: Delete}\n";

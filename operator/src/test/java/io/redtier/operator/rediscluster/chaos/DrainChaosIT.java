@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +18,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The node of the primary and of the operator that acts is drained, while both operators have next to no processor. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class DrainChaosIT {
 
     private static final Logger LOG = Logger.getLogger(DrainChaosIT.class);

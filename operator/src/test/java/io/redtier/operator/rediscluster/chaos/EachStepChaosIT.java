@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * and changes it. Whoever comes next goes on from what the nodes say.
  */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class EachStepChaosIT {
 
     private static final Logger LOG = Logger.getLogger(EachStepChaosIT.class);

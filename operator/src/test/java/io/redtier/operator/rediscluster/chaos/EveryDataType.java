@@ -2,7 +2,7 @@ package io.redtier.operator.rediscluster.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.ServerLine;
+import io.redtier.testredis.ServerLine;
 import java.util.List;
 import java.util.Map;
 import redis.clients.jedis.Jedis;

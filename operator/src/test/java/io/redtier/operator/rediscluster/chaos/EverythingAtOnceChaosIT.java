@@ -8,11 +8,12 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +34,7 @@ class EverythingAtOnceChaosIT {
 
     @ParameterizedTest
     @EnumSource
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void allPodsDeleted(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("all", mode, mode.onDisk())) {
             Trial.run(shop, mode, Fault.AllPodsReplaced, () -> {
@@ -50,7 +51,7 @@ class EverythingAtOnceChaosIT {
 
     @ParameterizedTest
     @EnumSource
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void allProcessesKilled(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("power", mode, mode.onDisk())) {
             Trial.run(shop, mode, Fault.AllProcessesKilled, () -> {
@@ -71,12 +72,12 @@ class EverythingAtOnceChaosIT {
     }
 
     static Stream<Mode> withReplicas() {
-        return Tier.modes(Mode.Sentinel, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Cluster);
     }
 
     @ParameterizedTest
     @MethodSource("withReplicas")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aMachineIsLostAndComesBack(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("node", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.NodeLost, () -> {

@@ -14,9 +14,12 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.status.Conditions;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +31,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -55,12 +57,9 @@ class ExamplesIT {
         this.client = arena.kubernetes().client();
     }
 
-    static boolean isRequested() {
-        return Tier.isFull() || "all".equals(System.getProperty("versions"));
-    }
-
     @Test
-    @EnabledIf(value = "isRequested", disabledReason = Tier.WHY)
+    @Slow
+    @NeedsServers
     void isReadyAsItIs() throws IOException {
         List<List<HasMetadata>> examples = new ArrayList<>();
         for (Path file : files()) {

@@ -12,9 +12,10 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.operator.Labels;
 import io.redtier.operator.externalredis.ForeignServers;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.SourceUnderTest;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -32,7 +32,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** RedisClusters in Standalone and Sentinel mode follow a real source through failures on both sides. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class FollowingChaosIT {
 
     private static final int KEYS = 200;

@@ -10,6 +10,7 @@ import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -37,7 +37,7 @@ import redis.clients.jedis.util.JedisClusterCRC16;
  * failures on both sides, and is promoted.
  */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class FollowingShardsChaosIT {
 
     private static final String SPEC = """

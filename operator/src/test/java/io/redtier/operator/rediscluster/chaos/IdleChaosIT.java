@@ -4,12 +4,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** RedisClusters that nothing happens to: the operator looks at them and writes nothing. */
@@ -29,7 +29,7 @@ class IdleChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void nothingIsWritten() {
         List<ClusterUnderTest> idle = new ArrayList<>();
         try {

@@ -10,15 +10,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Another operator gets the Lease while this one runs, and gives it back. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class LeaseChaosIT {
 
     private static final String NAMESPACE = "kube-node-lease";

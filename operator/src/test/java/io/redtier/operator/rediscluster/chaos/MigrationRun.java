@@ -4,7 +4,7 @@ import static io.redtier.operator.rediscluster.SourceUnderTest.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.redtier.operator.ServerLine;
+import io.redtier.testredis.ServerLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
-import io.redtier.operator.ServerLine;
+import io.redtier.testredis.ServerLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

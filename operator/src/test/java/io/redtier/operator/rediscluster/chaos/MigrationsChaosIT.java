@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +45,7 @@ class MigrationsChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow(minutes = 16)
     void promotesRandomMigrations(Arena arena) {
         ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT);
         try {

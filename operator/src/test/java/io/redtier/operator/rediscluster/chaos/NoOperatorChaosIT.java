@@ -7,12 +7,13 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,12 +34,12 @@ class NoOperatorChaosIT {
     }
 
     static Stream<Mode> withReplicas() {
-        return Tier.modes(Mode.Sentinel, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Cluster);
     }
 
     @ParameterizedTest
     @MethodSource("withReplicas")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void clientsGoOnWhenThePrimaryIsKilled(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("alone", mode, mode.inMemory())) {
             Trial trial = Trial.withoutService(shop, mode);
@@ -62,7 +63,7 @@ class NoOperatorChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void clientsOfTheServiceGoOnWhenTheOnlyPodIsDeleted() {
         Mode mode = Mode.Standalone;
         try (ClusterUnderTest shop = arena.shop("alone", mode, mode.onDisk())) {

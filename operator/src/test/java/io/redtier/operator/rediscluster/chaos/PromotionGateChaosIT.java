@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.operator.Labels;
 import io.redtier.operator.externalredis.ForeignServers;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.SourceUnderTest;
+import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -21,7 +21,7 @@ import redis.clients.jedis.RedisClusterClient;
 
 /** A RedisCluster that lacks data of its source is not promoted, also after restarts have reset Redis's counters. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class PromotionGateChaosIT {
 
     private static final String SENTINEL = """

@@ -5,9 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +29,7 @@ class ScaleChaosIT {
     }
 
     static Stream<Mode> sentinelFirst() {
-        return Tier.modes(Mode.Sentinel, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Cluster);
     }
 
     @ParameterizedTest
@@ -48,7 +49,7 @@ class ScaleChaosIT {
 
     @ParameterizedTest
     @MethodSource("sentinelFirst")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void operatorKilledInAScaleOut(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("out-killed", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.OperatorKilledInScaleOut, () -> {
@@ -63,7 +64,7 @@ class ScaleChaosIT {
 
     @ParameterizedTest
     @MethodSource("sentinelFirst")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void operatorKilledInAScaleIn(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("in-killed", mode, mode.inMemory(1))) {
             shop.awaitHealthy();

@@ -8,11 +8,11 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Those who elect are missing when they are needed. */
@@ -28,7 +28,7 @@ class SentinelsChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void theMajorityIsLostAndRestored() {
         try (ClusterUnderTest shop = arena.shop("majority", MODE, MODE.inMemory())) {
             Trial.run(shop, MODE, Fault.SentinelMajorityFrozen, () -> {
@@ -48,7 +48,7 @@ class SentinelsChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void allAreReplacedBeforeAFailover() {
         try (ClusterUnderTest shop = arena.shop("sentinels", MODE, MODE.inMemory())) {
             Trial.run(shop, MODE, Fault.SentinelsReplaced, () -> {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jboss.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.HostAndPort;
@@ -27,7 +27,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * began.
  */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class ShardsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(ShardsChaosIT.class);
@@ -64,7 +64,7 @@ class ShardsChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void operatorKilledWhileAShardIsAdded() {
         try (ClusterUnderTest shop = arena.shop("shards-out-killed", Mode.Cluster, THREE)) {
             killedInAMove(shop, FOUR, 4, Fault.OperatorKilledWhileAShardIsAdded);
@@ -72,7 +72,7 @@ class ShardsChaosIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void operatorKilledWhileAShardIsGivenUp() {
         try (ClusterUnderTest shop = arena.shop("shards-in-killed", Mode.Cluster, FOUR)) {
             killedInAMove(shop, THREE, 3, Fault.OperatorKilledWhileAShardIsGivenUp);

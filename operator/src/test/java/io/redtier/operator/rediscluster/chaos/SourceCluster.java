@@ -2,9 +2,9 @@ package io.redtier.operator.rediscluster.chaos;
 
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class SourceCluster implements AutoCloseable {
 
     SourceCluster(Path directory) {
         for (int i = 0; i < 3; i++) {
-            nodes.add(RedisProcess.start(
+            nodes.add(RedisProcess.withPassword(
                     directory,
                     PASSWORD,
                     "--cluster-enabled",

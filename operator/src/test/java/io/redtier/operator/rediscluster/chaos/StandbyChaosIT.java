@@ -9,15 +9,15 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two operators, as the chart runs them: one acts, the other one goes on when that one is killed. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class StandbyChaosIT {
 
     private static final Mode MODE = Mode.Sentinel;

@@ -7,14 +7,14 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.Slow;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The status and the Events tell what clients experience. */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class StatusChaosIT {
 
     private final Arena arena;

@@ -3,11 +3,13 @@ package io.redtier.operator.rediscluster.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.rediscluster.NodeStatus;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * RedisClusters of Valkey 8: they form, fail over or come back when the primary dies, and grow out of one of Redis 7.0.
  */
 @ExtendWith(Arena.Provider.class)
+@NeedsServers(ServerLine.VALKEY_8_0)
 class ValkeyChaosIT {
 
     private final Arena arena;
@@ -26,12 +29,12 @@ class ValkeyChaosIT {
     }
 
     static Stream<Mode> allModes() {
-        return Tier.modes(Mode.Sentinel, Mode.Standalone, Mode.Cluster);
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Standalone, Mode.Cluster);
     }
 
     @ParameterizedTest
     @MethodSource("allModes")
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void formsAndSurvivesAKilledPrimary(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("valkey", mode, ofValkey(mode))) {
             shop.awaitHealthy();
@@ -43,7 +46,7 @@ class ValkeyChaosIT {
     /** For a while nodes of both copy from each other, in the end a Redis from a Valkey. */
     @ParameterizedTest
     @EnumSource
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void takesThePlaceOfRedis(Mode mode) {
         String valkey = ofValkey(mode);
         try (ClusterUnderTest shop = arena.shop("upgrade", mode, mode.onDisk())) {
@@ -59,7 +62,6 @@ class ValkeyChaosIT {
     }
 
     private static String ofValkey(Mode mode) {
-        ServerLine.VALKEY_8_0.assumeHere();
         return mode.onDisk().replace("version: \"7.0\"", "image: \"valkey/valkey:8.0\"");
     }
 }

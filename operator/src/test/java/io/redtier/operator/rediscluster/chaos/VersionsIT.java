@@ -8,8 +8,10 @@ import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.Labels;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +21,6 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,10 +33,8 @@ import redis.clients.jedis.Jedis;
  * {@code versions.modes} select a part, as regular expressions such as {@code REDIS_8_8|VALKEY_9_1} and {@code Sentinel}.
  */
 @ExtendWith(Arena.Provider.class)
-@EnabledIfSystemProperty(
-        named = ServerLine.PROPERTY,
-        matches = ServerLine.ALL,
-        disabledReason = "only with ./redtier test --versions")
+@Slow
+@NeedsServers
 class VersionsIT {
 
     /** Gets a line of JSON for each run. */
@@ -64,7 +63,6 @@ class VersionsIT {
     @ParameterizedTest
     @MethodSource("servers")
     void failsOverAfterACrashWithoutWaitingForDownAfter(ServerLine server) {
-        server.assumeHere();
         String name = "fast-" + server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
         String spec = spec(server, Mode.Sentinel).replace("downAfter: 5s", "downAfter: 240s");
         try (ClusterUnderTest shop = arena.shop(name, Mode.Sentinel, spec)) {
@@ -93,7 +91,6 @@ class VersionsIT {
     @ParameterizedTest
     @MethodSource("everyServerInEachMode")
     void isSupported(ServerLine server, Mode mode) {
-        server.assumeHere();
         server.before().ifPresent(ServerLine::assumeHere);
         String name = server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
         String spec = spec(server, mode);
@@ -122,7 +119,6 @@ class VersionsIT {
     @ParameterizedTest
     @MethodSource("servers")
     void backsUpAndRestoresEveryDataType(ServerLine server) {
-        server.assumeHere();
         String name = "backup-" + server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
         String spec = Mode.Standalone.inMemory().replace("version: \"7.0\"", server.spec());
         try (ClusterUnderTest shop = arena.shop(name, Mode.Standalone, spec)) {

@@ -3,7 +3,7 @@ package io.redtier.operator.rediscluster.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.redtier.operator.ServerLine;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,9 @@ package io.redtier.operator.rediscluster.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.model.DirectiveNames;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** What is known of directives, compared with each server as it comes. */
+@NeedsServers
 class DirectivesIT {
 
     @TempDir
@@ -32,7 +34,6 @@ class DirectivesIT {
     private Jedis redis;
 
     private void start(ServerLine server) throws IOException {
-        server.assumeHere();
         process = new ProcessBuilder(server.program(), "--bind", address, "--save", "", "--dir", directory.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())

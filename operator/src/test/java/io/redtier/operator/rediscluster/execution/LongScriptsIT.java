@@ -10,10 +10,9 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.rediscluster.AcknowledgedWrites;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -57,7 +56,7 @@ class LongScriptsIT {
 
     /** In mode Sentinel the sentinels see to it; the nodes of mode Cluster take each other for alive. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aReplicaTakesOverFromANodeWhoseScriptHasWritten() {
         String spec = "mode: Cluster\nshards: 3\nreplicas: 1\ncluster: {nodeTimeout: 2s}\n" + SETTINGS;
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "script-write", spec)) {

@@ -8,15 +8,14 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** All machines but one are drained, and pods move back when they return. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
 class NodeSpreadIT {
 
     EmbeddedCluster kubernetes;

@@ -16,7 +16,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
@@ -34,6 +33,7 @@ import io.redtier.operator.rediscluster.sharding.ModelSteps;
 import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
 import io.redtier.operator.rediscluster.sharding.ShardsSpec;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
+import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +45,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -142,7 +141,7 @@ class SpreadStepMockTest {
         "2, 001, 110, 0, 0, MajorityOnOneNode",
         "3, 0012, 1220, 0, 0, MajorityOnOneNode"
     })
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void spreadsThePrimariesOnlyIfEveryNodeCanFailAfterwards(
             int nodes, String primaries, String replicas, int switchovers, int restarts, String reason) {
         createNodes(nodes);

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.users.AclCache;
 import io.redtier.operator.rediscluster.users.NodeUsers;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -32,8 +33,8 @@ class FullCopyIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void succeedsOverTheTwoChannelsOfValkey(boolean passwords) throws Exception {
-        ServerLine.VALKEY_8_0.assumeHere();
         RedisCluster cluster = Specs.sentinel();
         cluster.getSpec().getAuth().setEnabled(passwords);
         cluster.getSpec().setConfig(Map.of("dual-channel-replication-enabled", "yes", "repl-diskless-sync", "yes"));

@@ -7,10 +7,10 @@ import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.leaderelection.Fence;
-import io.redtier.operator.policy.RedisProcess;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.operator.rediscluster.tls.KeyedCertificate;
+import io.redtier.testredis.RedisProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class FullTlsNodeIT {
     void theOperatorTellsTheLimitFromAnUntrustedCertificate() throws Exception {
         GivenCertificates ca = GivenCertificates.of("shop");
         KeyedCertificate node = ca.server();
-        try (RedisProcess redis = RedisProcess.start(directory, PASSWORD);
+        try (RedisProcess redis = RedisProcess.withPassword(directory, PASSWORD);
                 Jedis admin = redis.connect()) {
             admin.configSet(Map.of(
                     "tls-cert-file",

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redtier.crds.rediscluster.ModuleSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,8 +61,8 @@ class ImageModulesIT {
     }
 
     @Test
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void loadsTheModulesOfValkeyBundleOnlyOnce() throws Exception {
-        ServerLine.VALKEY_8_0.assumeHere();
         install("valkey-modules");
         try (LocalPods pods = new LocalPods(directory, withModules(null), ServerLine.VALKEY_8_0.path())) {
             pods.start("shop-0");

@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.config.ModuleList;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -11,6 +10,7 @@ import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.users.UserPlan;
 import io.redtier.operator.rediscluster.users.UserPlans;
+import io.redtier.testredis.ServerLine;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +42,7 @@ class ReusedAddressIT {
 
     @ParameterizedTest(name = "with passwords: {0}")
     @ValueSource(booleans = {true, false})
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aReplicaCopiesNobodyButNodesOfItsOwnShard(boolean passwords) throws IOException {
         try (LocalShards shop = new LocalShards(subdirectory("shop"), cluster("c1", 3, 1, passwords));
                 LocalShards other = new LocalShards(subdirectory("other"), cluster("c2", 1, 0, passwords))) {

@@ -7,9 +7,7 @@ import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -19,6 +17,9 @@ import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,16 +27,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
 /** Redis 7.0 and Redis 8.0 in one RedisCluster, as an interrupted upgrade leaves them. */
-@EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+@Slow
+@NeedsServers(ServerLine.REDIS_8_0)
 class RevertedUpgradeIT {
 
     private static final String KEY = "order";
@@ -43,11 +43,6 @@ class RevertedUpgradeIT {
 
     @TempDir
     Path directory;
-
-    @BeforeEach
-    void requireBothVersions() {
-        ServerLine.REDIS_8_0.assumeHere();
-    }
 
     @ParameterizedTest
     @EnumSource(names = {"AppendOnly", "Snapshot"})

@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.Server;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +43,9 @@ class ServerChangeIT {
         "true,  Valkey, 8.1.1,  VALKEY_8_0, true",
         "false, Redis,  8.8.0,  REDIS_7_0,  true"
     })
+    @NeedsServers
     void aPodStartsOnlyWithAProductThatCanReplicateThePrimary(
             boolean sharded, Server primary, String version, ServerLine image, boolean starts) throws IOException {
-        image.assumeHere();
         RedisCluster cluster = withoutPassword(sharded ? Specs.sharded() : Specs.sentinel());
         cluster.setStatus(new RedisClusterStatus());
         cluster.getStatus().setServer(primary);
@@ -60,6 +61,7 @@ class ServerChangeIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void anotherServerRejectsAnAppendOnlyFileWithAWriteThatItWouldSkip(boolean recorded) throws IOException {
         Path file = writeOrder(ServerLine.REDIS_7_0);
         Files.writeString(file, CONDITIONAL_SET, StandardOpenOption.APPEND);
@@ -77,6 +79,7 @@ class ServerChangeIT {
     }
 
     @Test
+    @NeedsServers(ServerLine.VALKEY_8_0)
     void anotherServerLoadsAnAppendOnlyFileThatItUnderstands() throws IOException {
         writeOrder(ServerLine.REDIS_7_0);
 
@@ -106,7 +109,6 @@ class ServerChangeIT {
     }
 
     private LocalPods pods(ServerLine server) throws IOException {
-        server.assumeHere();
         RedisCluster cluster = withoutPassword(Specs.standalone());
         cluster.getSpec().setPersistence(Specs.persistent().getSpec().getPersistence());
         return new LocalPods(directory, cluster, server.path());

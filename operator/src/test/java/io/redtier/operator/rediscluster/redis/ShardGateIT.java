@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
@@ -19,6 +18,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,7 +33,6 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -105,7 +104,7 @@ class ShardGateIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aNewPodOnTheAddressOfAPrimaryThatIsGoneIsNotCopiedUntilItHasAPlace() {
         pods.kill("shop-0");
         pods.startInPlaceOf("shop-0", "shop-4");
@@ -134,7 +133,7 @@ class ShardGateIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void duringAScaleInAPrimaryThatLostItsMemoryWaitsUntilItsReplicaLeads() {
         pods.kill("shop-0");
         pods.restartContainer("shop-0");
@@ -150,7 +149,7 @@ class ShardGateIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aNodeThatIsGoneIsForgottenByAllThatAnswer() {
         ShardNode gone = node("shop-0");
         pods.kill("shop-0");

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
@@ -70,7 +69,7 @@ class StaleDataIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void anEmptyReplicaIsNotPromoted() throws IOException {
         start(Specs.sentinel(), "8s");
         write("shop-0");
@@ -85,7 +84,7 @@ class StaleDataIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aReplicaThatHungIsNotPromoted() throws IOException {
         start(Specs.persistent(), "3s");
 
@@ -96,7 +95,7 @@ class StaleDataIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void theOperatorPromotesAnOutdatedReplicaIfNoBetterCopyCanReturn() throws IOException {
         RedisCluster cluster = Specs.sentinel();
         cluster.getSpec().getAuth().setEnabled(false);
@@ -112,7 +111,7 @@ class StaleDataIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aFormerPrimaryIsNotPromotedWhenItsSuccessorHasCrashed() throws IOException {
         start(Specs.persistent(), "3s");
         shop.pods.signal("shop-0", "STOP");
@@ -127,7 +126,7 @@ class StaleDataIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aCurrentReplicaIsPromotedHoweverLongTheSentinelsWait() throws IOException {
         start(Specs.sentinel(), "25s");
 
@@ -139,7 +138,7 @@ class StaleDataIT {
 
     /** A Kubernetes node that is cut off has no DNS, so its pods cannot even ask the sentinels on the same node. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aNodeThatWasPromotedBehindAPartitionParksItselfWhenThePrimaryHasCrashed() throws IOException {
         start(Specs.persistent(), "3s");
         LocalSentinels.SENTINELS.forEach(sentinel -> shop.pods.signal(sentinel, "STOP"));

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -15,6 +14,7 @@ import io.redtier.operator.rediscluster.plan.Step.LabelRole;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sentinel.Planner;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -72,7 +71,7 @@ class TopologyIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void sentinelsFailOverAndTheKilledPrimaryComesBackAsReplicaWithoutWipingAnybody() throws IOException {
         startAll(Specs.sentinel());
         assertThat(lastPrimary).isEqualTo("shop-0");
@@ -109,7 +108,7 @@ class TopologyIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aNodeThatLoadsIsAliveAndNotReady() throws IOException {
         RedisCluster slow = Specs.persistent();
         slow.getSpec().setConfig(Map.of("key-load-delay", "200")); // microseconds, so over 10 s in all
@@ -148,7 +147,7 @@ class TopologyIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void allPodsOnNewAddressesFindEachOtherAgainAndKeepTheirData() throws IOException {
         startAll(Specs.persistent());
         write(lastPrimary, "order", "42");
@@ -162,7 +161,7 @@ class TopologyIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void dataPodsOnNewAddressesAreFoundWhileSentinelsRememberTheOldOnes() throws IOException {
         startAll(Specs.persistent());
         write(lastPrimary, "order", "42");

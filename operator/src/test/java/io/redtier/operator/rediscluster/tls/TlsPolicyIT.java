@@ -5,8 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.CipherSuite;
 import io.redtier.crds.rediscluster.TlsSpec;
-import io.redtier.operator.ServerLine;
 import io.redtier.runtime.tls.PemContext;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
 /** A running server takes the directives of a policy, and then accepts exactly its cipher suites. */
+@NeedsServers
 class TlsPolicyIT {
 
     private final KeyedCertificate ca = CertificateIssuer.authority("policy", Instant.now());
@@ -44,7 +46,6 @@ class TlsPolicyIT {
     @ParameterizedTest
     @EnumSource
     void acceptsOnlyTheCipherSuitesOfThePolicy(ServerLine server) throws Exception {
-        server.assumeHere();
         int port = freePort();
         int tlsPort = freePort();
         SSLContext client = PemContext.of(ca.certificate(), "");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
-import io.redtier.operator.policy.RedisProcess;
+import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class LibraryUsersIT {
 
     @BeforeEach
     void defineTheUsersOfTheExample() throws IOException {
-        server = RedisProcess.start(directory, PASSWORD);
+        server = RedisProcess.withPassword(directory, PASSWORD);
         jedis = server.connect();
         RedisCluster example = Serialization.unmarshal(
                 Files.readString(Path.of("../crds/examples/rediscluster-libraries.yaml")), RedisCluster.class);

@@ -10,6 +10,7 @@ import io.quarkus.cache.CacheResult;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.Redtier;
+import io.redtier.testredis.Slow;
 import io.smallrye.common.vertx.ContextLocals;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.RequestScoped;
@@ -26,11 +27,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application whose properties declare its policies, on a real Redis. */
-@EnabledIfSystemProperty(named = "chaos.tier", matches = "full", disabledReason = "only with ./redtier test --full")
+@Slow
 class CachedValuesIT {
     @RegisterExtension
     static final QuarkusUnitTest APP = RealRedis.attachTo(new QuarkusUnitTest())

@@ -1,16 +1,15 @@
 package io.redtier.quarkus.deployment;
 
 import io.quarkus.test.QuarkusUnitTest;
+import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 
 /** Runs a redis-server on loopback for the life of a test application. */
 final class RealRedis {
     private static final String ADDRESS = "redtier.redis.address";
 
-    private Process server;
+    private RedisServers servers;
 
     private RealRedis() {}
 
@@ -20,23 +19,16 @@ final class RealRedis {
     }
 
     private void start() {
-        try {
-            int port;
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                port = free.getLocalPort();
-            }
-            server = new ProcessBuilder(
-                            "redis-server", "--bind", "127.0.0.1", "--port", Integer.toString(port), "--save", "")
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            System.setProperty(ADDRESS, "127.0.0.1:" + port);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        servers = new RedisServers();
+        System.setProperty(ADDRESS, servers.primary().address());
     }
 
     private void stop() {
         System.clearProperty(ADDRESS);
-        server.destroy();
+        try {
+            servers.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.ServerLine;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.redis.LocalShards;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.NeedsServers;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +33,7 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** Servers that offer atomic slot migration move slots by themselves. */
+@NeedsServers(ServerLine.VALKEY_9_1)
 class AtomicSlotMigrationIT {
 
     private static final int KEYS = 3000;
@@ -41,12 +42,6 @@ class AtomicSlotMigrationIT {
     Path directory;
 
     private LocalShards shards;
-
-    /** Before each, for a class that is skipped as a whole is not reported. */
-    @BeforeEach
-    void findServers() {
-        ServerLine.VALKEY_9_1.assumeHere();
-    }
 
     @AfterEach
     void stop() {

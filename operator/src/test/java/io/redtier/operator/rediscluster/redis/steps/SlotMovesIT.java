@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.redis.LocalPods;
 import io.redtier.operator.rediscluster.redis.LocalShards;
@@ -14,6 +13,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.ShardsHealth;
 import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Jedis;
@@ -68,7 +67,7 @@ class SlotMovesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void slotsAndKeysFollowTheNumberOfShardsThereAndBack() {
         for (int i = 0; i < 3; i++) {
             try (Jedis primary = shards.open("shop-" + i)) {
@@ -248,7 +247,7 @@ class SlotMovesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aShardWhoseKeyWasNotPutBackGetsANewOne() {
         ShardNode node = shards.owner("key-1");
         try (Jedis jedis = shards.open(node.pod())) {
@@ -263,7 +262,7 @@ class SlotMovesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aNodeThatIsErasedBeginsAnewAndGetsAPlace() {
         ShardNode node = shards.owner("key-1");
 

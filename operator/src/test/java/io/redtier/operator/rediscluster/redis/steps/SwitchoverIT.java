@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.chaos.Tier;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -21,6 +20,7 @@ import io.redtier.operator.rediscluster.redis.MuteSentinel;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -35,7 +35,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -143,7 +142,7 @@ class SwitchoverIT {
 
     /** The sentinels take some 20 s to make a replica of the old primary by themselves. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void nothingIsLostWhenTheOperatorDiesAfterItHasAskedForTheFailover() {
         CompletableFuture<Long> written = write();
         try (Jedis primary = connections.redis(pods.ip("shop-0"), credentials);
@@ -189,7 +188,7 @@ class SwitchoverIT {
 
     /** A sentinel that had no processor time for a moment says OK and does nothing for half a minute. */
     @Test
-    @EnabledIfSystemProperty(named = Tier.PROPERTY, matches = Tier.FULL, disabledReason = Tier.WHY)
+    @Slow
     void aSentinelInTiltKeepsNobodyWaiting() throws Exception {
         pods.kill("shop-2"); // so that promotion disconnects the only replica
         ClusterView view = view();
@@ -227,10 +226,7 @@ class SwitchoverIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = Tier.PROPERTY,
-            matches = Tier.FULL,
-            disabledReason = "what ends soon is seldom late")
+    @Slow
     void aPrimaryEndsSoonWhenAllPodsGo() {
         CompletableFuture<Integer> handOver =
                 CompletableFuture.supplyAsync(() -> pods.run("shop-0", "hand-over-sentinel.sh"));

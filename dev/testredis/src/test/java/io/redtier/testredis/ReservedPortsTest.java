@@ -1,4 +1,4 @@
-package io.redtier.runtime.testing;
+package io.redtier.testredis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,34 +1,27 @@
-package io.redtier.runtime.testing;
+package io.redtier.testredis;
 
-import static org.awaitility.Awaitility.await;
-
-import io.redtier.runtime.testing.RedisServers.Server;
+import io.redtier.testredis.RedisServers.Server;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ShutdownParams;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** A redis-server or sentinel that keeps its port, configuration file and directory across restarts. */
 public final class RestartableRedis implements AutoCloseable {
-    private static final int BUS_OFFSET = 10_000;
-
     private final int port;
     private final Path directory;
     private final List<String> command;
-    private final Thread killer = new Thread(this::kill);
     private volatile Server server;
     private Jedis connection;
 
     /** Starts a process in a new subdirectory. A configuration with {@code sentinel monitor} starts a sentinel. */
     public RestartableRedis(Path parent, String configuration) {
-        port = portWithBus();
+        port = ReservedPorts.nextWithBus();
         directory = parent.resolve(Integer.toString(port));
         Path file = directory.resolve("redis.conf");
         // A rewritten file must not preserve a temporary memory limit.
@@ -41,36 +34,13 @@ public final class RestartableRedis implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Runtime.getRuntime().addShutdownHook(killer);
         start();
-    }
-
-    private static int portWithBus() {
-        int port = ReservedPorts.next();
-        while (!ReservedPorts.reserve(port + BUS_OFFSET)) {
-            port = ReservedPorts.next();
-        }
-        return port;
     }
 
     /** Starts the process, and waits until it has loaded its data. */
     public void start() {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                            directory.resolve("log").toFile()))
-                    .start();
-            server = new Server(process, port, "");
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start redis-server; is Redis installed?", e);
-        }
-        await(this + " responds")
-                .dontCatchUncaughtExceptions()
-                .pollInterval(Duration.ofMillis(50))
-                .atMost(Duration.ofSeconds(60))
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .until(() -> run("PING").equals("PONG"));
+        Process process = Processes.start(command, directory.resolve("log"), () -> RedisServers.connect(port, ""));
+        server = new Server(process, port, "");
     }
 
     /** Returns the current process. */
@@ -144,7 +114,6 @@ public final class RestartableRedis implements AutoCloseable {
     public void close() {
         disconnect();
         kill();
-        Runtime.getRuntime().removeShutdownHook(killer);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.redtier.runtime.testing;
+package io.redtier.testredis;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * killed server could reach the server of a test in another JVM. A JVM reserves a TCP port by holding the UDP port of the
  * same number until it exits.
  */
-final class ReservedPorts {
+public final class ReservedPorts {
     private static final int FIRST = 10_000;
     /** Linux gives the higher ports to clients. */
     private static final int LAST = 32_767;
@@ -24,13 +24,22 @@ final class ReservedPorts {
 
     private ReservedPorts() {}
 
-    static int next() {
+    public static int next() {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, LAST + 1);
             if (reserve(port)) {
                 return port;
             }
         }
+    }
+
+    /** Also reserves the port of the cluster bus, which is 10,000 higher. */
+    static int nextWithBus() {
+        int port = next();
+        while (!reserve(port + 10_000)) {
+            port = next();
+        }
+        return port;
     }
 
     /** Returns false if the port is in use, reserved or out of range. */

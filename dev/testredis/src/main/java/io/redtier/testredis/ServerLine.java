@@ -1,4 +1,4 @@
-package io.redtier.operator;
+package io.redtier.testredis;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -6,6 +6,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The lines of servers that are supported, see docs/versions.md. All but the one of this machine are what
@@ -18,11 +19,6 @@ public enum ServerLine {
     REDIS_8_8("redis-8.8", "redis:8.8"),
     VALKEY_9_1("valkey-9.1", "valkey/valkey:9.1");
 
-    /** The system property by which tests run on all of them, and its value for that. */
-    public static final String PROPERTY = "versions";
-
-    public static final String ALL = "all";
-
     private static final Path FETCHED = Path.of(
                     Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier"), "tools", "servers")
             .toAbsolutePath()
@@ -34,6 +30,11 @@ public enum ServerLine {
     ServerLine(String directory, String image) {
         this.directory = directory;
         this.image = image;
+    }
+
+    /** Returns the servers on which a test repeats what it does on Redis 7.0: Valkey 8.0, or all in a long run. */
+    public static Stream<ServerLine> others() {
+        return Tier.isFull() ? Stream.of(values()).filter(server -> server != REDIS_7_0) : Stream.of(VALKEY_8_0);
     }
 
     /** The line from which people come to this one. */
@@ -62,7 +63,7 @@ public enum ServerLine {
 
     /** Skips the test where this server is not. */
     public void assumeHere() {
-        assumeTrue(isHere(), "no " + directory + " here; ./redtier test --versions fetches it on Debian");
+        assumeTrue(isHere(), "no " + directory + " here");
     }
 
     /** What starts it. */

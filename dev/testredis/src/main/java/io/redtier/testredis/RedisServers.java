@@ -1,4 +1,4 @@
-package io.redtier.runtime.testing;
+package io.redtier.testredis;
 
 import static org.awaitility.Awaitility.await;
 
@@ -6,28 +6,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Real redis-server and sentinel processes on free loopback ports, all killed at the end, also if the JVM is ended. */
 public final class RedisServers implements AutoCloseable {
-    /** Why a test that needs one of {@link #others} is skipped. */
-    public static final String NO_OTHERS = "servers that ./redtier test fetches on Debian";
-
     private static final String LOOPBACK = "127.0.0.1";
     private static final int PATIENCE_MILLIS = 20_000;
-    private static final int BUS_OFFSET = 10_000;
 
     private final Path directory;
     private final String password;
     private final List<Process> processes = new ArrayList<>();
-    private final Thread killer = new Thread(this::killAll);
 
     /** Servers without a password. */
     public RedisServers() {
@@ -42,17 +33,12 @@ public final class RedisServers implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Runtime.getRuntime().addShutdownHook(killer);
     }
 
     /** One process and its port. */
     public record Server(Process process, int port, String password) {
         public Jedis connect() {
-            Jedis redis = new Jedis(LOOPBACK, port, PATIENCE_MILLIS);
-            if (!password.isEmpty()) {
-                redis.auth(password);
-            }
-            return redis;
+            return RedisServers.connect(port, password);
         }
 
         public void kill() {
@@ -61,23 +47,12 @@ public final class RedisServers implements AutoCloseable {
 
         /** Stops it from answering; its connections stay. */
         public void suspend() {
-            signal("STOP");
+            Processes.signal(process, "STOP");
         }
 
         /** Lets it go on after {@link #suspend}. */
         public void resume() {
-            signal("CONT");
-        }
-
-        private void signal(String name) {
-            try {
-                new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
-                        .start()
-                        .onExit()
-                        .join();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            Processes.signal(process, "CONT");
         }
 
         public String address() {
@@ -94,14 +69,11 @@ public final class RedisServers implements AutoCloseable {
         return redis(program, ReservedPorts.next(), List.of());
     }
 
-    /** The programs of servers that dev/cli/servers.sh has fetched: Valkey 8.0, or all with {@code -Dversions=all}. */
+    /** Returns the programs of those {@link ServerLine#others} that are installed. */
     public static List<String> others() {
-        String state = Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier");
-        boolean all = "all".equals(System.getProperty("versions"));
-        return (all ? Stream.of("valkey-8.0", "redis-8.0", "redis-8.8", "valkey-9.1") : Stream.of("valkey-8.0"))
-                .map(name -> Path.of(state, "tools/servers", name, "bin/redis-server"))
-                .filter(Files::exists)
-                .map(program -> program.toAbsolutePath().normalize().toString())
+        return ServerLine.others()
+                .filter(ServerLine::isHere)
+                .map(ServerLine::program)
                 .toList();
     }
 
@@ -121,7 +93,7 @@ public final class RedisServers implements AutoCloseable {
         return replica;
     }
 
-    static void awaitInSync(Server replica) {
+    public static void awaitInSync(Server replica) {
         await("the replica is in sync").atMost(60, TimeUnit.SECONDS).until(() -> {
             try (Jedis redis = replica.connect()) {
                 return redis.info("replication").contains("master_link_status:up");
@@ -131,11 +103,7 @@ public final class RedisServers implements AutoCloseable {
 
     /** A node of a Redis Cluster that knows no other yet. */
     public Server clusterNode() {
-        int port = ReservedPorts.next();
-        // The others are told one port, and take the one 10 000 above it for the bus.
-        while (!ReservedPorts.reserve(port + BUS_OFFSET)) {
-            port = ReservedPorts.next();
-        }
+        int port = ReservedPorts.nextWithBus();
         List<String> options = new ArrayList<>(List.of("--cluster-enabled", "yes", "--cluster-node-timeout", "2000"));
         options.addAll(List.of("--cluster-require-full-coverage", "no"));
         options.addAll(List.of("--cluster-config-file", "nodes-" + port + ".conf"));
@@ -202,40 +170,25 @@ public final class RedisServers implements AutoCloseable {
     }
 
     private Server start(List<String> command, int port) {
-        Process process;
-        try {
-            process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve(port + ".log").toFile())
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start " + command.get(0) + "; is Redis installed?", e);
-        }
+        Process process = Processes.start(command, directory.resolve(port + ".log"), () -> connect(port, password));
         processes.add(process);
-        Server server = new Server(process, port, password);
-        await("the server on port " + port + " answers")
-                .pollInterval(Duration.ofMillis(20))
-                .atMost(60, TimeUnit.SECONDS)
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .until(() -> {
-                    try (Jedis redis = server.connect()) {
-                        return "PONG".equals(redis.ping());
-                    }
-                });
-        return server;
+        return new Server(process, port, password);
     }
 
-    private void killAll() {
-        processes.forEach(Process::destroyForcibly);
+    static Jedis connect(int port, String password) {
+        Jedis redis = new Jedis(LOOPBACK, port, PATIENCE_MILLIS);
+        if (!password.isEmpty()) {
+            redis.auth(password);
+        }
+        return redis;
     }
 
     @Override
     public void close() throws IOException {
-        killAll();
+        processes.forEach(Process::destroyForcibly);
         for (Process process : processes) {
             process.onExit().join();
         }
-        Runtime.getRuntime().removeShutdownHook(killer);
         try (var files = Files.walk(directory)) {
             for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

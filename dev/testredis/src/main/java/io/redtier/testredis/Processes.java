@@ -1,0 +1,64 @@
+package io.redtier.testredis;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Starts the processes of all servers of this package, and kills those that still run when the JVM exits. */
+final class Processes {
+    private static final Set<Process> STARTED = ConcurrentHashMap.newKeySet();
+
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> STARTED.forEach(Process::destroyForcibly)));
+    }
+
+    private Processes() {}
+
+    /** Starts a server in the directory of its log, and waits until it answers a PING on a new connection. */
+    static Process start(List<String> command, Path log, Supplier<Jedis> connect) {
+        Process process;
+        try {
+            process = new ProcessBuilder(command)
+                    .directory(log.toAbsolutePath().getParent().toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start " + command.get(0) + "; is Redis installed?", e);
+        }
+        STARTED.removeIf(earlier -> !earlier.isAlive());
+        STARTED.add(process);
+        await("the server with the log " + log + " answers")
+                .dontCatchUncaughtExceptions()
+                .pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofSeconds(60))
+                .ignoreExceptionsInstanceOf(JedisException.class)
+                .until(() -> {
+                    try (Jedis redis = connect.get()) {
+                        return "PONG".equals(redis.ping());
+                    }
+                });
+        return process;
+    }
+
+    /** Sends a signal, such as STOP or CONT. */
+    static void signal(Process process, String name) {
+        try {
+            new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
