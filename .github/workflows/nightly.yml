@@ -35,54 +35,68 @@ jobs:
           MAVEN_GPG_PASSPHRASE: throwaway
       - run: dev/release/scan .redtier/release/99.0.0/files
 
-  tests:
-    name: test ${{ matrix.option }}
+  # The parts are derived from the files, so a new test, case or scenario needs no change here.
+  parts:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - id: list
+        shell: bash
+        run: |
+          names=$(./redtier test --parts --names | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "names=$names" >>"$GITHUB_OUTPUT"
+
+  part:
+    name: ${{ matrix.part }}, Java ${{ matrix.java }}
+    needs: parts
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        option: [--full, --chaos, --real-api]
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+        # The oldest supported version, and that of the images.
+        java: ["17", "25"]
+    env:
+      PART: ${{ matrix.part }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        # The upgrade tests build earlier releases from their commits.
+        with: {fetch-depth: 0, persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
-      # The embedded Kubernetes needs user namespaces, and the tests unpack some programs from Debian packages.
-      - run: |
+        with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
+      # The embedded Kubernetes needs user namespaces. Tests take programs from Debian and conda-forge, and the runner has Miniconda.
+      - name: Prepare
+        run: |
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
           sudo apt-get update
           sudo apt-get install -y debian-archive-keyring
-      - if: matrix.option == '--real-api'
+          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge micromamba
+          mkdir "$RUNNER_TEMP/bin" && ln -s "$RUNNER_TEMP/tools/bin/micromamba" "$RUNNER_TEMP/bin/"
+          echo "$RUNNER_TEMP/bin" >>"$GITHUB_PATH"
+      - if: matrix.part == 'real-api' || startsWith(matrix.part, 'kubernetes-')
         uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
-        with: {version: v0.32.0}
-      - if: matrix.option == '--real-api'
+        with: {version: v0.32.0, install_only: "${{ matrix.part != 'real-api' }}"}
+      - if: matrix.part == 'real-api'
         run: echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
-      - run: ./redtier test ${{ matrix.option }}
+      # Containers need root, and so do the network faults of the chaos tests.
+      - name: Run the part
+        run: |
+          user=()
+          case $PART in scenario-images | chaos-*) user=(sudo --preserve-env env "PATH=$PATH") ;; esac
+          "${user[@]}" ./redtier test --parts --kind "$PART"
+      - if: always()
+        run: cat .redtier/parts/records.tsv >>"$GITHUB_STEP_SUMMARY"
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: reports${{ matrix.option }}
-          path: "**/target/*-reports"
-
-  scenarios:
-    name: scenario ${{ matrix.scenario }}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        scenario: [edge, steers, usage, plans, migrate, accidents, any-language, tracing, valkey, network]
-    steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
-      - run: |
-          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-          sudo apt-get update
-          sudo apt-get install -y debian-archive-keyring
-      # Traefik comes from conda-forge, and the runner has Miniconda.
-      - if: matrix.scenario == 'edge'
-        run: |
-          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
-          echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
-      - run: ./redtier demo --script ${{ matrix.scenario }}
+          name: ${{ matrix.part }}-java-${{ matrix.java }}
+          include-hidden-files: true
+          path: |
+            **/target/*-reports
+            .redtier/parts
+            .redtier/kubernetes-tests
+            !.redtier/kubernetes-tests/kubeconfig

@@ -18,6 +18,17 @@ ensure_servers() {
   list_images
 }
 
+# Prints the servers of ServerLine, except Redis 7.0, which select_test_redis provides.
+test_servers() {
+  server_constants | sed '/^REDIS_7_0$/d; s/_/-/; s/_/./' | tr '[:upper:]' '[:lower:]'
+}
+
+ensure_test_servers() {
+  local servers
+  mapfile -t servers < <(test_servers)
+  ensure_servers "${servers[@]}"
+}
+
 # is_redis_7 PROGRAM
 is_redis_7() {
   [[ $("$1" --version 2>/dev/null) == "Redis server v=7.0."* ]]

@@ -2,10 +2,11 @@
 # ./redtier test NAME. Sourced; expects ROOT and usage_error.
 
 # select_classes NAME[#METHOD],...: sets CLASS_GOAL and CLASS_ARGS so that Maven runs these test classes, including their slow tests,
-# and builds only their modules and what those depend on.
+# and builds only their modules and what those depend on. CLASS_NEEDS_SERVERS is not empty if a class has @NeedsServers.
 # shellcheck disable=SC2034
 select_classes() {
   local selected selector name files file modules=() unit=() integration=()
+  CLASS_NEEDS_SERVERS=''
   IFS=, read -ra selected <<<"$1"
   for selector in "${selected[@]}"; do
     name=${selector%%#*}
@@ -16,6 +17,7 @@ select_classes() {
     for file in "${files[@]}"; do
       file=${file#./}
       modules+=("${file%%/src/test/*}")
+      ! grep -q '^ *@NeedsServers' "$ROOT/$file" || CLASS_NEEDS_SERVERS=yes
       # Quarkus validates an extension against its deployment module.
       [[ "$file" != quarkus/runtime/* ]] || modules+=(quarkus/deployment)
     done

@@ -37,10 +37,20 @@ failed_tests() {
     printf "failed: %s: %s\n  its output: %s\n", $2, $3, output }'
 }
 
-# Counts the skipped tests by reason.
+# Counts the slow tests, and the other skipped tests by their most frequent reasons, in at most three lines.
 skipped_tests() {
-  test_results "$1" | awk -F '\t' '$1 == "disabled" || $1 == "aborted" { print $3 }' | sort | uniq -c | sort -rn \
-    | sed 's/^ *\([0-9]*\) /skipped: \1: /'
+  local list=target/skipped-tests.txt
+  mkdir -p "$ROOT/target"
+  test_results "$1" | awk -F '\t' '$1 == "disabled" || $1 == "aborted" { sub(/.* ==> /, "", $3); print $2 "\t" $3 }' >"$ROOT/$list"
+  cut -f 2 "$ROOT/$list" | sed 's/;.*//' | sort | uniq -c | LC_ALL=C sort -k 1,1rn -k 2 | awk -v list="$list" '
+    { count = $1; sub(/^ *[0-9]+ /, "") }
+    $0 == "slow" { print "skipped: " count " slow, which ./redtier test --parts runs"; next }
+    { others += count }
+    ++reasons <= 4 { text = text (reasons > 1 ? "; " : "") substr($0, 1, 60) " (" count ")" }
+    END {
+      if (others) print "skipped: " others " for other reasons: " text (reasons > 4 ? "; and more" : "")
+      if (NR) print "skipped: " list " lists each test with its reason"
+    }'
 }
 
 # Fails if an assumption skipped a test for a reason that ALLOWED_SKIPS does not list.

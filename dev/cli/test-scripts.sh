@@ -4,7 +4,7 @@
 SCRIPT_CHECKS=''
 
 check_scripts() {
-  cd "$ROOT" && helm/check && dev/demo/image/check && dev/demo/check-tests && dev/release/check && dev/cli/check
+  cd "$ROOT" && helm/check && dev/demo/image/check && dev/demo/check-tests && dev/release/check && dev/cli/check && dev/cli/check-parts
 }
 
 start_script_checks() {
