@@ -32,9 +32,14 @@ public enum ServerLine {
         this.image = image;
     }
 
-    /** Returns the servers on which a test repeats what it does on Redis 7.0: Valkey 8.0, or all in a long run. */
+    /** Returns the servers that docs/versions.md recommends. */
+    public static Stream<ServerLine> recommended() {
+        return Stream.of(REDIS_8_8, VALKEY_9_1);
+    }
+
+    /** Returns the servers on which a test repeats what it does on Redis 7.0. Only the long runs include Redis 8.0. */
     public static Stream<ServerLine> others() {
-        return Tier.isFull() ? Stream.of(values()).filter(server -> server != REDIS_7_0) : Stream.of(VALKEY_8_0);
+        return Stream.of(values()).filter(server -> server != REDIS_7_0 && (server != REDIS_8_0 || Tier.isFull()));
     }
 
     /** The line from which people come to this one. */
