@@ -6,21 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the tests which the manual cites as evidence exist. */
+/** Checks that the tests which the manual cites as evidence exist, and that the default run covers each guarantee. */
 class NamedTestsTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
     private static final Pattern TEST_NAME = Pattern.compile("`([A-Z][a-z]\\w*(?:IT|Test))`");
+    private static final Pattern TEST = Pattern.compile("@(Test|ParameterizedTest|Property)\\b");
+
+    /** The annotations of one method, up to its return type. */
+    private static final Pattern ANNOTATIONS = Pattern.compile("(?ms)^    @.*?^    void ");
 
     @ParameterizedTest
     @ValueSource(strings = {"guarantees.md", "stored-formats.md"})
@@ -28,32 +34,50 @@ class NamedTestsTest {
         Set<String> named = groups(TEST_NAME, ROOT.resolve("docs").resolve(page));
         assertThat(named).isNotEmpty();
 
-        named.removeAll(testClasses());
+        testSources().forEach(source -> named.remove(className(source)));
 
         assertThat(named).as("tests that %s names, but no module has", page).isEmpty();
     }
 
     @Test
-    void everyGuaranteeNamesATest() throws IOException {
+    void everyGuaranteeNamesATestOfTheDefaultRun() throws IOException {
         List<String> promises = Files.readAllLines(ROOT.resolve("docs/guarantees.md")).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Promise |"))
                 .toList();
+        List<Path> sources = testSources();
 
-        assertThat(promises).isNotEmpty().allMatch(TEST_NAME.asPredicate(), "names a test");
+        assertThat(promises).isNotEmpty().allSatisfy(promise -> assertThat(
+                        sources.stream().filter(source -> promise.contains("`" + className(source) + "`")))
+                .as("the classes that the row names")
+                .anySatisfy(source -> assertThat(hasDefaultTest(Files.readString(source)))
+                        .as("%s has a test without @Slow", className(source))
+                        .isTrue()));
     }
 
-    private static Set<String> testClasses() throws IOException {
-        Set<String> classes = new HashSet<>();
+    private static boolean hasDefaultTest(String source) {
+        return !source.contains("\n@Slow")
+                && ANNOTATIONS
+                        .matcher(source)
+                        .results()
+                        .map(MatchResult::group)
+                        .anyMatch(annotations -> TEST.matcher(annotations).find() && !annotations.contains("@Slow"));
+    }
+
+    private static List<Path> testSources() throws IOException {
+        List<Path> all = new ArrayList<>();
         for (String module : groups(MODULE, ROOT.resolve("pom.xml"))) {
             Path sources = ROOT.resolve(module).resolve("src/test/java");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> files = Files.walk(sources)) {
-                    files.forEach(
-                            file -> classes.add(file.getFileName().toString().replace(".java", "")));
+                    files.forEach(all::add);
                 }
             }
         }
-        return classes;
+        return all;
+    }
+
+    private static String className(Path source) {
+        return source.getFileName().toString().replace(".java", "");
     }
 
     private static Set<String> groups(Pattern pattern, Path file) throws IOException {

@@ -28,7 +28,6 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * other.
  */
 @ExtendWith(Arena.Provider.class)
-@Slow
 class ApprovalChaosIT {
 
     /** In which the operator looks at least twice. */
@@ -97,6 +96,7 @@ class ApprovalChaosIT {
 
     /** Somebody has introduced a node to the others that is none of the RedisCluster's pods. */
     @Test
+    @Slow
     void whoTakesPart() {
         try (ClusterUnderTest shop = arena.shop("who", Mode.Cluster, Mode.Cluster.onDisk())) {
             shop.awaitHealthy();

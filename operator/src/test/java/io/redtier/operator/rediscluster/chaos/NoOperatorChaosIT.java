@@ -39,7 +39,6 @@ class NoOperatorChaosIT {
 
     @ParameterizedTest
     @MethodSource("withReplicas")
-    @Slow
     void clientsGoOnWhenThePrimaryIsKilled(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("alone", mode, mode.inMemory())) {
             Trial trial = Trial.withoutService(shop, mode);

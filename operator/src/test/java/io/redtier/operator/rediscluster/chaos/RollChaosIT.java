@@ -9,20 +9,22 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Tier;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * All pods are replaced because somebody asked for it: nothing that was acknowledged may be lost, whether or not the
  * operator dies.
  */
 @ExtendWith(Arena.Provider.class)
-@Slow
 class RollChaosIT {
 
     /** Changes the pod template, so that every pod has to be replaced. */
@@ -36,8 +38,12 @@ class RollChaosIT {
         this.arena = arena;
     }
 
+    static Stream<Mode> withReplicas() {
+        return Tier.allOrFirst(Mode.Sentinel, Mode.Cluster);
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"Sentinel", "Cluster"})
+    @MethodSource("withReplicas")
     void rollingRestart(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("roll", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.RollingRestart, () -> {
@@ -50,6 +56,7 @@ class RollChaosIT {
 
     @ParameterizedTest
     @EnumSource(names = {"Sentinel", "Cluster"})
+    @Slow
     void rollingRestartWithASlowReplica(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("slow", mode, mode.inMemory())) {
             shop.awaitHealthy();
@@ -72,6 +79,7 @@ class RollChaosIT {
 
     @ParameterizedTest
     @EnumSource(names = {"Sentinel", "Cluster"})
+    @Slow
     void operatorKilledInARollingRestart(Mode mode) {
         try (ClusterUnderTest shop = arena.shop("roll-killed", mode, mode.inMemory())) {
             Trial.run(shop, mode, Fault.OperatorKilledInRollingRestart, () -> {
@@ -90,6 +98,7 @@ class RollChaosIT {
      * After the new primary was promoted and before the old one follows it: writes wait for an operator that is gone.
      */
     @Test
+    @Slow
     void operatorKilledInAPlannedFailover() {
         Mode mode = Mode.Sentinel;
         try (ClusterUnderTest shop = arena.shop("failover-killed", mode, mode.inMemory())) {

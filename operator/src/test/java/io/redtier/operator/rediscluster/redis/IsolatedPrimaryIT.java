@@ -20,7 +20,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** The fence of an isolated primary, with the real scripts, Redis nodes and sentinels. Frozen pods are unreachable. */
-@Slow
 class IsolatedPrimaryIT {
 
     /** Longer than the fence takes. */
@@ -55,6 +54,19 @@ class IsolatedPrimaryIT {
     }
 
     @Test
+    void anIsolatedPrimaryStopsAcceptingWrites() throws IOException {
+        start();
+        mustAcceptWrites();
+
+        signal(List.of(replica), "STOP");
+        signal(MAJORITY, "STOP");
+
+        await("the fence").atMost(PATIENCE).until(() -> !acceptsWrites());
+        assertThat(client.get("key")).as("reads continue").isEqualTo("value");
+    }
+
+    @Test
+    @Slow
     void onlyTheLossOfReplicasSentinelsAndOperatorStopsWritesAndTheSentinelsResumeThem() throws IOException {
         start();
         Map<String, String> ownSettings = Map.of(RedisConf.REPLICAS_TO_WRITE, "2", RedisConf.REPLICAS_MAX_LAG, "0");
@@ -78,6 +90,7 @@ class IsolatedPrimaryIT {
     }
 
     @Test
+    @Slow
     void theOperatorKeepsAPrimaryWritableAlsoWithoutPasswordsAndWhenTheFenceIsTurnedOnLater() throws IOException {
         cluster.getSpec().getAuth().setEnabled(false);
         cluster.getSpec().getSentinel().setFenceIsolatedPrimary(false);
@@ -102,6 +115,7 @@ class IsolatedPrimaryIT {
     }
 
     @Test
+    @Slow
     void theSentinelsKeepAPrimaryWritableAlsoWithoutPasswords() throws IOException {
         cluster.getSpec().getAuth().setEnabled(false);
         start();
@@ -112,6 +126,7 @@ class IsolatedPrimaryIT {
     }
 
     @Test
+    @Slow
     void aReplacedPrimaryStaysFencedUntilItIsAReplicaAndAcceptsWritesAfterItsNextPromotion() throws IOException {
         start();
         signal(List.of(replica), "STOP");
