@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.demotion.FormerPrimaries;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
@@ -23,8 +26,10 @@ final class PlanStep {
     private final PlanExecution execution;
     private final DiscardReport discards;
     private final StatusReport report;
+    private final FormerPrimaries formerPrimaries;
 
-    PlanStep(PlanExecution execution, DiscardReport discards, StatusReport report) {
+    PlanStep(PlanExecution execution, DiscardReport discards, StatusReport report, FormerPrimaries formerPrimaries) {
+        this.formerPrimaries = formerPrimaries;
         this.execution = execution;
         this.discards = discards;
         this.report = report;
@@ -43,6 +48,15 @@ final class PlanStep {
                 ClusterState.of(pass.observed.error(), Rollout.of(cluster, pass.context), nodes, pass.observed.pods()),
                 pass.context);
         discards.update(cluster, nodes.nodes());
+    }
+
+    void disconnectFormerPrimaries(Reconciliation pass) {
+        if (ClusterSpec.hasSentinels(pass.cluster) && !pass.isPaused()) {
+            pass.dueIn = formerPrimaries.disconnectClients(
+                    pass.context.getSecondaryResources(Pod.class),
+                    pass.observed.nodes().nodes(),
+                    pass.observed.credentials());
+        }
     }
 
     void execute(Reconciliation pass) {

@@ -41,6 +41,9 @@ final class Reconciliation {
     /** Replaces the usual time until the next reconciliation. */
     Optional<Duration> retryAfter = Optional.empty();
 
+    /** The latest time for the next reconciliation. */
+    Optional<Duration> dueIn = Optional.empty();
+
     /** A step that sets the result is the last one. */
     UpdateControl<RedisCluster> result;
 

@@ -157,6 +157,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 nodes::observe,
                 runner::markObserved,
                 plan::followPrimary,
+                plan::disconnectFormerPrimaries,
                 nodes::setDirectives,
                 resources::applyObjects,
                 rollout::planReplacements,

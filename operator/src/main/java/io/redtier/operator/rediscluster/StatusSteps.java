@@ -114,7 +114,8 @@ final class StatusSteps {
     void writeStatus(Reconciliation pass) {
         List<Step> done = pass.observed.configured().with(pass.executed.done()).done();
         ReconciliationPace pace = new ReconciliationPace(settings.resync(), settings.retry());
-        Duration next = pass.retryAfter.orElseGet(() -> pace.next(pass.state, clock.millis()));
+        Duration usual = pass.retryAfter.orElseGet(() -> pace.next(pass.state, clock.millis()));
+        Duration next = pass.dueIn.filter(due -> due.compareTo(usual) < 0).orElse(usual);
         pass.result = report.conclude(pass.cluster, pass.state, done, pass.status)
                 .rescheduleAfter(pass.executed.goesOn() ? Duration.ofMillis(1) : next);
         if (pass.context

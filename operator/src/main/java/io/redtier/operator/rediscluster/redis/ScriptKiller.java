@@ -4,7 +4,6 @@ import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.PodRef;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -125,7 +124,7 @@ public class ScriptKiller {
      */
     static Set<String> users(String clients, String address) {
         List<Map<String, String>> all =
-                clients.lines().map(ScriptKiller::fields).toList();
+                ClientList.parse(clients);
         Set<String> users = users(all, each -> each.equals(address));
         String host = address.substring(0, address.lastIndexOf(':') + 1);
         if (users.isEmpty()) {
@@ -145,17 +144,6 @@ public class ScriptKiller {
                 .filter(client -> isMeant.test(client.getOrDefault("addr", "")))
                 .forEach(client -> users.add(client.getOrDefault("user", "default")));
         return users;
-    }
-
-    private static Map<String, String> fields(String client) {
-        Map<String, String> fields = new HashMap<>();
-        for (String field : client.split(" ", -1)) {
-            int equals = field.indexOf('=');
-            if (equals > 0) {
-                fields.put(field.substring(0, equals), field.substring(equals + 1));
-            }
-        }
-        return fields;
     }
 
     private <T> T ask(PodRef pod, ClusterCredentials credentials, Function<Jedis, T> question) {
