@@ -26,6 +26,17 @@ choose_watched() {
   rm -f "$run/waiting"
 }
 
+# Valkey has a second name for some commands, and Redis rejects an ACL rule with that name. See SentinelAliases.
+user_lines() {
+  case $(redis-server --version) in
+    Valkey*)
+      sed -E -e 's/[+]sentinel[|]masters/+sentinel|primaries &/' \
+        -e 's/[+]sentinel[|](get-|is-)?master(-[a-z-]+)?( |$)/+sentinel|\1primary\2 &/g' "$users/sentinel-users.conf"
+      ;;
+    *) cat "$users/sentinel-users.conf" ;;
+  esac
+}
+
 watch_lines() {
   echo "sentinel monitor $CLUSTER_NAME $1 6379 $QUORUM"
   # A failover by sentinels that start in epoch 0 would rank below the primary that it replaces.
@@ -64,7 +75,7 @@ else
     echo "$announce"
     if [ -n "$password" ]; then printf 'requirepass %s\n' "$(quoted "$password")"; fi
     if [ -s "$users/sentinel-users.conf" ]; then
-      cat "$users/sentinel-users.conf"
+      user_lines
       printf 'sentinel sentinel-user redtier-sentinel\nsentinel sentinel-pass %s\n' "$(cat "$users/sentinel")"
     fi
     if [ -n "$watched" ]; then watch_lines "$watched"; fi

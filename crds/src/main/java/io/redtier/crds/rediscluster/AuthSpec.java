@@ -57,4 +57,9 @@ public class AuthSpec {
                     + "Redis node within seconds and does not close the connections of other users. Default: none.")
     @Size(max = 64)
     private List<UserSpec> users;
+
+    @JsonPropertyDescription(
+            "Whether the user for apps may run RESTORE, which Spring Session and Redisson need to rename keys in Cluster"
+                    + " mode. A crafted payload can crash or take over the server. Default: false.")
+    private Boolean allowRestore;
 }

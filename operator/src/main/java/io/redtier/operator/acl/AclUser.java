@@ -46,6 +46,15 @@ public record AclUser(String name, String passwordHash, List<String> rules) {
                         Stream.concat(Stream.of(SECOND + hash), rules.stream()).toList());
     }
 
+    /** Returns this user with the permission for further commands. */
+    public AclUser allowing(List<String> commands) {
+        return new AclUser(
+                name,
+                passwordHash,
+                Stream.concat(rules.stream(), commands.stream().map(command -> ("+" + command).intern()))
+                        .toList());
+    }
+
     /** Hash of the second password; empty if there is none. */
     public Optional<String> secondPassword() {
         return rules.stream()

@@ -1,5 +1,9 @@
 package io.redtier.operator.acl;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -48,6 +52,7 @@ public final class ClientUser {
             "+slowlog|get",
             "+slowlog|len",
             "+client|list",
+            "+module|list",
             "+acl|whoami",
             "+cluster|slots",
             "+cluster|shards",
@@ -60,10 +65,46 @@ public final class ClientUser {
             // Listening is harmless everywhere, and PSUBSCRIBE wants its pattern to be among those that are allowed.
             "(&* -@all +@pubsub -publish -spublish)");
 
+    /** A server rejects a rule for a command that it lacks, and many commands of modules are in no ACL category. */
+    private static final List<String> OPTIONAL = Stream.concat(
+                    WorkloadCommands.notEverywhere().stream(), Stream.of("""
+                    cluster|myshardid json.numpowby cf.compact
+                    ts.mget ts.mrange ts.mrevrange ts.queryindex
+                    ft._aliasaddifnx ft._aliasdelifx ft._alterifnx ft._createifnx ft._dropifx ft._dropindexifx ft._list
+                    ft.add ft.aggregate ft.aliasadd ft.aliasdel ft.aliaslist ft.aliasupdate ft.alter ft.create ft.cursor
+                    ft.del ft.dictadd ft.dictdel ft.dictdump ft.drop ft.dropindex ft.explain ft.explaincli ft.get ft.hybrid
+                    ft.info ft.mget ft.profile ft.search ft.spellcheck ft.sugadd ft.sugdel ft.sugget ft.suglen ft.syndump
+                    ft.synupdate ft.tagvals""".split("\\s+")))
+            .toList();
+
     private ClientUser() {}
 
     /** The user with this password. */
     public static AclUser withPassword(String password) {
         return AclUser.withPassword(NAME, password, RULES);
+    }
+
+    /** Returns the user with the setting {@code spec.auth.allowRestore}. */
+    public static AclUser withPassword(String password, boolean allowRestore) {
+        return allowRestore ? withPassword(password).allowing(List.of("restore")) : withPassword(password);
+    }
+
+    /** Returns the commands that the user may run on a server that has them. They include those of workloads. */
+    static List<String> optionalCommands() {
+        return OPTIONAL;
+    }
+
+    /** Returns the user for a server that has these optional commands. */
+    public static AclUser on(Collection<String> available, AclUser user) {
+        return user.allowing(OPTIONAL.stream().filter(available::contains).toList());
+    }
+
+    /** Returns the optional commands that the user may run according to a configuration file. */
+    public static Set<String> optionalCommandsIn(String file) {
+        Set<String> rules = file.lines()
+                .filter(line -> line.startsWith("user " + NAME + " "))
+                .flatMap(line -> Stream.of(line.split(" ")))
+                .collect(Collectors.toSet());
+        return OPTIONAL.stream().filter(command -> rules.contains("+" + command)).collect(Collectors.toSet());
     }
 }

@@ -14,7 +14,16 @@ public final class ServerCommands {
 
     /** Those that workloads may run and that not every server has. */
     public static Set<String> ofWorkloads(Jedis redis) {
-        List<String> asked = WorkloadCommands.notEverywhere();
+        return among(WorkloadCommands.notEverywhere(), redis);
+    }
+
+    /** Returns the commands that not every server has, and that workloads or the user for apps may run. */
+    public static Set<String> ofApps(Jedis redis) {
+        return among(ClientUser.optionalCommands(), redis);
+    }
+
+    /** Returns those of the commands that the server has. */
+    public static Set<String> among(List<String> asked, Jedis redis) {
         List<?> known = (List<?>) redis.sendCommand(
                 Protocol.Command.COMMAND,
                 Stream.concat(Stream.of("INFO"), asked.stream()).toArray(String[]::new));

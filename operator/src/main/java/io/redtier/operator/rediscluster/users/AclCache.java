@@ -18,6 +18,7 @@ public final class AclCache {
     private final Map<String, Map<String, Known>> known = new ConcurrentHashMap<>();
     private final Map<String, InternalPasswords> sentinels = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> commands = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> aliases = new ConcurrentHashMap<>();
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
 
     /** Which of the commands of workloads that not every server has a node has; empty as long as it was not asked. */
@@ -32,6 +33,15 @@ public final class AclCache {
             both.retainAll(others);
             return both;
         });
+    }
+
+    /** Returns the {@link SentinelAliases} of a sentinel; empty until it was asked. */
+    Optional<Set<String>> aliases(String podUid) {
+        return Optional.ofNullable(aliases.get(podUid));
+    }
+
+    void hasAliases(String podUid, Set<String> available) {
+        aliases.put(podUid, available);
     }
 
     void hasCommands(String podUid, Set<String> those) {
@@ -67,5 +77,6 @@ public final class AclCache {
         known.keySet().retainAll(podUids);
         sentinels.keySet().retainAll(podUids);
         commands.keySet().retainAll(podUids);
+        aliases.keySet().retainAll(podUids);
     }
 }

@@ -136,7 +136,7 @@ public class NodeUsers {
     }
 
     private static boolean sentinelHasAll(UserPlan plan, PodRef pod, AclCache memory, ObservedNodeConfig readings) {
-        return hasAll(plan.onSentinels(), pod, memory, readings) && memory.logsInWith(pod.uid(), plan.internal());
+        return memory.aliases(pod.uid()).filter(aliases -> hasAll(plan.onSentinels(aliases), pod, memory, readings)).isPresent() && memory.logsInWith(pod.uid(), plan.internal());
     }
 
     private static boolean hasAll(UserPlan.Users users, PodRef pod, AclCache memory, ObservedNodeConfig readings) {
@@ -156,7 +156,7 @@ public class NodeUsers {
         try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
             NodeIdentity.require(jedis, pod.name(), pod.uid());
             Map<String, String> directives = jedis.configGet(ObservedNodeConfig.OF_REPLICATION.toArray(String[]::new));
-            Set<String> commands = ServerCommands.ofWorkloads(jedis);
+            Set<String> commands = ServerCommands.ofApps(jedis);
             memory.hasCommands(pod.uid(), commands);
             bring(jedis, users(plan, directives, commands), pod, memory, isGone, result);
             if (!logsInAsReplica(plan, directives)) {
@@ -173,7 +173,9 @@ public class NodeUsers {
         Result result = unchanged(pod);
         try (Jedis jedis = connections.sentinel(pod.ip(), credentials)) {
             NodeIdentity.require(jedis, pod.name(), pod.uid());
-            bring(jedis, plan.onSentinels(), pod, memory, isGone, result);
+            Set<String> aliases = ServerCommands.among(SentinelAliases.ALL, jedis);
+            memory.hasAliases(pod.uid(), aliases);
+            bring(jedis, plan.onSentinels(aliases), pod, memory, isGone, result);
             if (!memory.logsInWith(pod.uid(), plan.internal())) {
                 logInAsSentinel(jedis, plan.internal(), credentials);
                 memory.toldToLogInWith(pod.uid(), plan.internal());

@@ -1,5 +1,13 @@
 package io.redtier.operator.rediscluster.users;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import io.redtier.operator.rediscluster.config.ModuleList;
+import io.redtier.operator.acl.ClientUser;
+import io.redtier.crds.rediscluster.Server;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.operator.Labels;
 import io.redtier.operator.acl.WorkloadCommands;
@@ -27,7 +35,31 @@ final class StartCommands {
         // Its version may lack what the previous one had.
         return pods.stream().anyMatch(pod -> endsBeforeItAnswers(pod, memory))
                 ? Set.of()
-                : memory.commandsOfAll().orElseGet(() -> WorkloadCommands.notEverywhereIn(before));
+                : memory.commandsOfAll().orElseGet(() -> Stream.concat(
+                                WorkloadCommands.notEverywhereIn(before).stream(),
+                                ClientUser.optionalCommandsIn(before).stream())
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Returns whether a Redis pod will be replaced by one with another server or other modules, which may lack a command. */
+    static boolean isServerChanging(RedisCluster cluster, Collection<Pod> pods) {
+        RedisClusterSpec spec = cluster.getSpec();
+        return pods.stream()
+                .filter(pod -> Labels.REDIS.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+                .flatMap(pod -> pod.getSpec().getContainers().stream())
+                .filter(container -> Labels.REDIS.equals(container.getName()))
+                .anyMatch(container -> !hasImage(container.getImage(), spec)
+                        || !ModuleList.of(cluster)
+                                .equals(container.getEnv().stream()
+                                        .filter(variable -> ModuleList.VARIABLE.equals(variable.getName()))
+                                        .findFirst()
+                                        .map(EnvVar::getValue)));
+    }
+
+    private static boolean hasImage(String image, RedisClusterSpec spec) {
+        return spec.getImage() != null
+                ? image.endsWith(spec.getImage())
+                : image.endsWith(":" + spec.getVersion()) && image.contains("valkey") == (spec.getServer() == Server.Valkey);
     }
 
     private static boolean endsBeforeItAnswers(Pod pod, AclCache memory) {

@@ -71,7 +71,7 @@ public record UserPlan(
         List<AclUser> users = new ArrayList<>(InternalUsers.onDataNodes(internal));
         users.addAll(given.users());
         workloads.forEach(
-                user -> users.add(user.name().equals(ClientUser.NAME) ? user : WorkloadCommands.on(commands, user)));
+                user -> users.add(user.name().equals(ClientUser.NAME) ? ClientUser.on(commands, user) : WorkloadCommands.on(commands, user)));
         return new Users(accepting(users), given.undecided(), defaultHashes());
     }
 
@@ -81,6 +81,15 @@ public record UserPlan(
         given.users().forEach(user -> users.add(client(user, SpecUsers.mark(user.name()))));
         workloads.forEach(user -> users.add(client(user, null)));
         return new Users(accepting(users), given.undecided(), defaultHashes());
+    }
+
+    /** Returns the users of a sentinel that has these {@link SentinelAliases}. */
+    Users onSentinels(Set<String> aliases) {
+        Users plain = onSentinels();
+        return new Users(
+                plain.users().stream().map(user -> SentinelAliases.addTo(user, aliases)).toList(),
+                plain.undecided(),
+                plain.defaultHashes());
     }
 
     private List<AclUser> accepting(List<AclUser> users) {

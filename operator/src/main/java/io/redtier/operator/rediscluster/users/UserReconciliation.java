@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.users;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -135,18 +137,22 @@ public class UserReconciliation {
         if (!given.problems().isEmpty()) {
             secrets.forget(cluster);
         }
+        AclUser client = ClientUser.withPassword(
+                state.passwords.client(), Boolean.TRUE.equals(cluster.getSpec().getAuth().getAllowRestore()));
         UserPlan plan = new UserPlan(
                 state.passwords.internal(),
                 given,
-                Stream.concat(Stream.of(ClientUser.withPassword(state.passwords.client())), workloads(cluster, context))
+                Stream.concat(Stream.of(client), workloads(cluster, context))
                         .toList(),
                 defaultPassword.map(AclUser::hash).orElse(""),
                 state.passwords.rotation().previous());
         String before = PasswordEntry.read(own, ClusterNames.USERS_FILE).orElse("");
+        Set<Pod> pods = context.getSecondaryResources(Pod.class);
+        state.memory.keep(pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet()));
         state.files = StartFiles.of(
                 state.files,
                 plan,
-                StartCommands.of(context.getSecondaryResources(Pod.class), state.memory, before),
+                StartCommands.isServerChanging(cluster, pods) ? Set.of() : StartCommands.of(pods, state.memory, before),
                 before,
                 state.memory::hasTaken);
         Files files = new Files(
