@@ -18,6 +18,10 @@ read_line "$auth/password"
 password=$line
 . "$config/identity.sh"
 
+# The name under which the sentinels monitor the primary.
+read_line "$config/primary-name"
+primary_name=${line:-${CLUSTER_NAME:-}}
+
 # The name of this file is how others know whose Redis they talk to: it shows in INFO and differs for every pod.
 conf="$run/$CLUSTER_UID.$POD_UID.conf"
 
@@ -86,7 +90,7 @@ field() {
 
 # The address that the sentinel $1 calls the primary; nothing when it does not answer.
 named_by() {
-  answer=$(cli "$1" 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME")
+  answer=$(cli "$1" 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$primary_name")
   answer=${answer%%"
 "*}
   case $answer in
@@ -98,7 +102,7 @@ named_by() {
 # Prints the highest configuration epoch of all SENTINELS, and the address of the primary in that epoch.
 latest_epoch() {
   for sentinel in $SENTINELS; do
-    cli "$sentinel" 26379 SENTINEL MASTER "$CLUSTER_NAME" | sed -n '/^config-epoch$/{n;p;}' | {
+    cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | sed -n '/^config-epoch$/{n;p;}' | {
       if read -r epoch && address=$(named_by "$sentinel") && [ -n "$address" ]; then echo "$epoch $address"; fi
     } &
   done | sort -n | tail -n 1

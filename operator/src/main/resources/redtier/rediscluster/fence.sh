@@ -56,7 +56,7 @@ await_loss_of_replicas() {
 
 # Prints the opinion of the sentinel $1: confirms, replaced, promoting, answers, or nothing if it cannot be reached.
 ask_sentinel() {
-  reply probe "$1" 26379 SENTINEL MASTER "$CLUSTER_NAME" 2>&1 | awk -v self="$POD_IP" '
+  reply probe "$1" 26379 SENTINEL MASTER "$primary_name" 2>&1 | awk -v self="$POD_IP" '
     /^(ERR|NOAUTH|NOPERM)/ { opinion = "answers" }
     NR % 2 == 0 && key == "ip" { ip = $0 }
     NR % 2 == 0 && key == "flags" {

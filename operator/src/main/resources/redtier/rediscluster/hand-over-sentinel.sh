@@ -56,7 +56,7 @@ is_tilted() {
 # Whether the sentinel $1 knows a replica that it would promote, by its own rules. One that does not say, because its users are
 # those of an earlier version, is taken at its word when it is asked.
 knows_candidate() {
-  cli "$1" 26379 SENTINEL REPLICAS "$CLUSTER_NAME" | awk '
+  cli "$1" 26379 SENTINEL REPLICAS "$primary_name" | awk '
     function judge() { if (fit["flags"] && fit["link"] && fit["priority"] && fit["info"] && fit["ping"]) found = 1 }
     /^NOPERM/ { found = 1; exit }
     NR % 2 { key = $0; next }
@@ -113,7 +113,7 @@ while :; do
 done
 
 log "asks $sentinel to promote a replica"
-answer=$(act "$sentinel" 26379 SENTINEL FAILOVER "$CLUSTER_NAME")
+answer=$(act "$sentinel" 26379 SENTINEL FAILOVER "$primary_name")
 case $answer in
   OK | *INPROG* | "") ;; # no answer says nothing
   *) resume "$answer" ;;
@@ -130,11 +130,11 @@ while has_time "$all_seconds"; do
   if [ -z "$primary" ]; then
     case $(progress 0) in "0 "*) let_clients_go "neither replicas nor sentinels are left" ;; esac
   fi
-  case $(cli "$sentinel" 26379 SENTINEL MASTER "$CLUSTER_NAME" | tr '\n' ' ') in
+  case $(cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | tr '\n' ' ') in
     *" failover-state wait_start "* | *" failover-state select_slave "* | *" failover-state send_slaveof_noone "*)
       if is_tilted "$sentinel"; then
         # It would go on when nobody expects it any more.
-        case $(act "$sentinel" 26379 SENTINEL RESET "$CLUSTER_NAME") in
+        case $(act "$sentinel" 26379 SENTINEL RESET "$primary_name") in
           1) resume "$sentinel has lost its sense of time and was told to forget it" ;;
         esac
       fi

@@ -143,12 +143,12 @@ unready() {
 
 if [ "$2" = sentinel ]; then
   [ -z "$(named_by "$POD_IP")" ] || serves
-  answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
+  answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$primary_name" 2>&1)
   case $answer in
     *WRONGPASS*)
       users=/nonexistent # see reply
       [ -z "$(named_by "$POD_IP")" ] || serves
-      answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$CLUSTER_NAME" 2>&1)
+      answer=$(reply probe "$POD_IP" "$port" SENTINEL GET-MASTER-ADDR-BY-NAME "$primary_name" 2>&1)
       ;;
   esac
   # Until the promotion there is no primary to monitor.

@@ -22,7 +22,7 @@ restore_down_after() {
     while is_lowered && sleep 3 && kill -0 $$ && is_lowered; do
       read_line "$auth/password" # may have been rotated
       password=$line
-      call default "$POD_IP" 26379 SENTINEL SET "$CLUSTER_NAME" down-after-milliseconds "$DOWN_AFTER_MILLIS"
+      call default "$POD_IP" 26379 SENTINEL SET "$primary_name" down-after-milliseconds "$DOWN_AFTER_MILLIS"
     done
   done
 }

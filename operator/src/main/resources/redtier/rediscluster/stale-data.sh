@@ -79,7 +79,7 @@ await_trouble() {
 # role that the primary reports, and the flags.
 ask_sentinels() {
   for sentinel in $SENTINELS; do
-    cli "$sentinel" 26379 SENTINEL MASTER "$CLUSTER_NAME" | awk '
+    cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | awk '
       NR % 2 { key = $0; next }
       { of[key] = $0 }
       END { if (of["ip"]) print of["config-epoch"], of["ip"], int(of["last-ok-ping-reply"] / 1000), of["role-reported"], of["flags"] }' &

@@ -38,19 +38,19 @@ user_lines() {
 }
 
 watch_lines() {
-  echo "sentinel monitor $CLUSTER_NAME $1 6379 $QUORUM"
+  echo "sentinel monitor $primary_name $1 6379 $QUORUM"
   # A failover by sentinels that start in epoch 0 would rank below the primary that it replaces.
   latest=$(latest_epoch)
   if [ "${latest#* }" = "$1" ]; then
-    echo "sentinel config-epoch $CLUSTER_NAME ${latest% *}"
+    echo "sentinel config-epoch $primary_name ${latest% *}"
     echo "sentinel current-epoch ${latest% *}"
   fi
-  echo "sentinel down-after-milliseconds $CLUSTER_NAME $DOWN_AFTER_MILLIS"
-  echo "sentinel failover-timeout $CLUSTER_NAME $FAILOVER_TIMEOUT_MILLIS"
-  echo "sentinel parallel-syncs $CLUSTER_NAME $PARALLEL_SYNCS"
+  echo "sentinel down-after-milliseconds $primary_name $DOWN_AFTER_MILLIS"
+  echo "sentinel failover-timeout $primary_name $FAILOVER_TIMEOUT_MILLIS"
+  echo "sentinel parallel-syncs $primary_name $PARALLEL_SYNCS"
   if [ -s "$users/sentinel-users.conf" ]; then
     printf 'sentinel auth-user %s redtier-sentinel\nsentinel auth-pass %s %s\n' \
-      "$CLUSTER_NAME" "$CLUSTER_NAME" "$(cat "$users/sentinel")"
+      "$primary_name" "$primary_name" "$(cat "$users/sentinel")"
   fi
 }
 

@@ -87,6 +87,12 @@ import lombok.Data;
         message = "auth.enabled is immutable; create a new RedisCluster with the auth you want and migrate the data",
         fieldPath = ".auth.enabled")
 @ValidationRule(
+        value = "(has(self.sentinel) && has(self.sentinel.primaryName) ? self.sentinel.primaryName : '') =="
+                + " (has(oldSelf.sentinel) && has(oldSelf.sentinel.primaryName) ? oldSelf.sentinel.primaryName : '')",
+        message = "sentinel.primaryName is immutable, because clients and sentinels would lose the primary; set it only"
+                + " on a new RedisCluster",
+        fieldPath = ".sentinel.primaryName")
+@ValidationRule(
         value = "!has(self.externalAccess) || !has(self.auth) || !has(self.auth.enabled) || self.auth.enabled",
         message =
                 "externalAccess exposes Redis to other networks and requires a password; remove externalAccess, or create"

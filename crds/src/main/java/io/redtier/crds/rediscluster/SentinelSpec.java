@@ -91,4 +91,12 @@ public class SentinelSpec {
                     + " Defaults are adjusted to the LimitRanges and ResourceQuotas of the namespace.")
     @SchemaFrom(type = ContainerResourcesSchema.class)
     private ResourceRequirements resources;
+
+    @JsonPropertyDescription("The name under which the sentinels monitor the primary, such as mymaster. Immutable."
+            + " Default: the name of the RedisCluster.")
+    @Size(max = 63)
+    @ValidationRule(
+            value = "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')",
+            message = "use letters, digits and . _ -, starting with a letter or digit, such as mymaster")
+    private String primaryName;
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.rules;
 
+import io.redtier.crds.rediscluster.SentinelSpec;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.redtier.crds.ClusterKind;
@@ -101,7 +102,7 @@ public record ClusterFacts(
                 mode(spec.getMode()),
                 speaksTls(cluster),
                 NamespaceAccess.of(spec.getAccess()),
-                services(id, mode(spec.getMode())),
+                services(id, mode(spec.getMode()), spec.getSentinel()),
                 new Server(
                         spec.getReplicas() == null ? 0 : spec.getReplicas(),
                         evictionPolicy(spec),
@@ -216,7 +217,7 @@ public record ClusterFacts(
         return route.port();
     }
 
-    private static Route services(ClusterId id, ClusterEntry.Mode mode) {
+    private static Route services(ClusterId id, ClusterEntry.Mode mode, SentinelSpec settings) {
         boolean sentinel = mode == ClusterEntry.Mode.Sentinel;
         String primary = host(id, "");
         return new Route(
@@ -224,7 +225,7 @@ public record ClusterFacts(
                         sentinel
                                 ? host(id, "-sentinel") + ":" + RedisPorts.SENTINEL
                                 : primary + ":" + RedisPorts.REDIS),
-                sentinel ? id.name() : null,
+                sentinel ? Optional.ofNullable(settings).map(SentinelSpec::getPrimaryName).orElse(id.name()) : null,
                 primary,
                 RedisPorts.REDIS);
     }

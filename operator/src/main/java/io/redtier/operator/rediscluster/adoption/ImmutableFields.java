@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.adoption;
 
+import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.PersistenceMode;
@@ -31,6 +32,10 @@ final class ImmutableFields {
                                 .filter(mode -> mode
                                         != cluster.getSpec().getPersistence().getMode())
                                 .map(mode -> "spec.persistence.mode: " + mode),
+                        found.file("start.env")
+                                .map(any -> found.file(ClusterNames.PRIMARY_NAME_FILE).orElse(ClusterNames.primary(cluster)))
+                                .filter(name -> !name.equals(ClusterNames.monitored(cluster)))
+                                .map(name -> "spec.sentinel.primaryName: " + name),
                         template.map(ImmutableFields::hasPassword)
                                 .filter(enabled -> enabled != ClusterSpec.hasPassword(cluster))
                                 .map(enabled -> "spec.auth.enabled: " + enabled))

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.model;
 
+import java.util.Optional;
+import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 
 /** The names of the objects of a RedisCluster, all in its namespace. Stateless. */
@@ -16,12 +18,22 @@ public final class ClusterNames {
     /** The same for sentinels. */
     public static final String SENTINEL_USERS_FILE = "sentinel-users.conf";
 
+    /** The entry of the ConfigMap with {@code spec.sentinel.primaryName}, if that is set. */
+    public static final String PRIMARY_NAME_FILE = "primary-name";
+
     /** What data pods call their volume; the names of claims begin with it. */
     public static final String DATA_VOLUME = "data";
 
     private ClusterNames() {}
 
-    /** Service that takes writes, StatefulSet of the data pods, and the name that sentinels know the primary by. */
+    /** Returns the name under which the sentinels monitor the primary. */
+    public static String monitored(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().getSentinel())
+                .map(SentinelSpec::getPrimaryName)
+                .orElse(primary(cluster));
+    }
+
+    /** Service that takes writes, and StatefulSet of the data pods. */
     public static String primary(RedisCluster cluster) {
         return cluster.getMetadata().getName();
     }

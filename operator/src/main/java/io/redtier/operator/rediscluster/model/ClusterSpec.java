@@ -172,6 +172,7 @@ public final class ClusterSpec {
                 Optional.ofNullable(given.getFailoverTimeout()).orElse("10s"));
         complete.setParallelSyncs(Optional.ofNullable(given.getParallelSyncs()).orElse(1));
         complete.setConfirmPrimaryAutomatically(given.getConfirmPrimaryAutomatically());
+        complete.setPrimaryName(given.getPrimaryName());
         complete.setResources(given.getResources());
         return complete;
     }

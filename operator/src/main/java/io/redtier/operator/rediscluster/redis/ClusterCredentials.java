@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import java.time.Instant;
@@ -10,13 +11,15 @@ import java.util.Optional;
  *
  * @param namespace of the RedisCluster
  * @param clusterUid UID of the RedisCluster
- * @param clusterName name of the RedisCluster, which is also what its sentinels call the primary
- * @param password of the default user; empty when Redis asks for none, or while it is not known
+ * @param clusterName name of the RedisCluster
+ * @param password of the administrator; empty when Redis asks for none, or while it is not known
  * @param internal the passwords of the operator's own users; empty when Redis asks for none
  * @param transport how its nodes are spoken to
  * @param keyGeneration how the replication keys of shards begin that were made since the last rotation of passwords; empty
  *     before the first one
  * @param podId the ID that the pods share, which is their replication key when Redis asks for no password
+ * @param primaryName the name under which the sentinels monitor the primary
+ * @param administrator the user of {@code password}
  */
 public record ClusterCredentials(
         String namespace,
@@ -26,7 +29,9 @@ public record ClusterCredentials(
         Optional<InternalPasswords> internal,
         Transport transport,
         String keyGeneration,
-        String podId) {
+        String podId,
+        String primaryName,
+        String administrator) {
 
     /** The same without TLS, before any rotation. */
     public ClusterCredentials(
@@ -35,25 +40,31 @@ public record ClusterCredentials(
             String clusterName,
             Optional<String> password,
             Optional<InternalPasswords> internal) {
-        this(namespace, clusterUid, clusterName, password, internal, Transport.PLAIN, "", clusterUid);
+        this(namespace, clusterUid, clusterName, password, internal, Transport.PLAIN, "", clusterUid, clusterName, Passwords.DEFAULT_USER);
     }
 
     /** The same with another way to speak. */
     public ClusterCredentials by(Transport other) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, other, keyGeneration, podId);
+                namespace, clusterUid, clusterName, password, internal, other, keyGeneration, podId, primaryName, administrator);
     }
 
     /** Returns these credentials for pods that share another ID than the UID of the RedisCluster. */
     public ClusterCredentials withPodId(String id) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, transport, keyGeneration, id);
+                namespace, clusterUid, clusterName, password, internal, transport, keyGeneration, id, primaryName, administrator);
+    }
+
+    /** Returns these credentials with the names that the spec has chosen. */
+    public ClusterCredentials withNames(String ofPrimary, String ofAdministrator) {
+        return new ClusterCredentials(
+                namespace, clusterUid, clusterName, password, internal, transport, keyGeneration, podId, ofPrimary, ofAdministrator);
     }
 
     /** The same after a rotation of passwords. */
     public ClusterCredentials rotated(Instant at) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, transport, at.getEpochSecond() + "-", podId);
+                namespace, clusterUid, clusterName, password, internal, transport, at.getEpochSecond() + "-", podId, primaryName, administrator);
     }
 
     /** Whether anything is shown to nodes that others must not learn. */

@@ -27,7 +27,7 @@ public record SentinelQuery(Info info, Optional<Watch> watch) {
 
     /** @param readings takes what it says of its users, if it is the pod */
     static SentinelQuery of(Jedis jedis, PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
-        String name = credentials.clusterName();
+        String name = credentials.primaryName();
         try (Pipeline pipeline = jedis.pipelined()) {
             Response<Object> info = pipeline.sendCommand(Command.INFO, Info.SENTINEL_SECTIONS);
             Response<Object> primary = pipeline.sendCommand(Command.SENTINEL, "MASTER", name);

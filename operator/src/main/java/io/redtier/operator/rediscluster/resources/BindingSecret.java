@@ -123,7 +123,7 @@ public class BindingSecret extends OwnedResource<Secret> {
         if (ClusterSpec.hasSentinels(cluster)) {
             entries.put("sentinel-host", entrance.sentinelHost());
             entries.put("sentinel-port", String.valueOf(entrance.sentinelPort()));
-            entries.put("primary-name", ClusterNames.primary(cluster));
+            entries.put("primary-name", ClusterNames.monitored(cluster));
             login.ifPresent(client -> {
                 entries.put("sentinel-username", client.user());
                 entries.put("sentinel-password", client.password());

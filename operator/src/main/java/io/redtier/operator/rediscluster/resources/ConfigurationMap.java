@@ -109,6 +109,9 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
         if (tls || config.notes().containsKey(TlsMove.SINCE)) {
             map.addToData("transport", config.notes().containsKey(TlsMove.SINCE) ? "either" : "tls");
         }
+        if (!ClusterNames.monitored(cluster).equals(ClusterNames.primary(cluster))) {
+            map.addToData(ClusterNames.PRIMARY_NAME_FILE, ClusterNames.monitored(cluster));
+        }
         SCRIPTS.forEach(script -> map.addToData(script, script(script)));
         return map.build();
     }

@@ -265,7 +265,7 @@ public class NodeUsers {
         jedis.sendCommand(Protocol.Command.SENTINEL, "CONFIG", "SET", "sentinel-user", user);
         jedis.sendCommand(Protocol.Command.SENTINEL, "CONFIG", "SET", "sentinel-pass", password);
         try {
-            jedis.sentinelSet(credentials.clusterName(), Map.of("auth-user", user, "auth-pass", password));
+            jedis.sentinelSet(credentials.primaryName(), Map.of("auth-user", user, "auth-pass", password));
         } catch (JedisDataException e) {
             if (!String.valueOf(e.getMessage()).contains("No such master")) {
                 throw e;

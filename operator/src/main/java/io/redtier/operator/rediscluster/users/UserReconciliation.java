@@ -179,7 +179,8 @@ public class UserReconciliation {
                         cluster.getMetadata().getName(),
                         Passwords.of(cluster, context),
                         plan(context).map(UserPlan::internal))
-                .withPodId(PodIdentity.of(cluster).id());
+                .withPodId(PodIdentity.of(cluster).id())
+                .withNames(ClusterNames.monitored(cluster), Passwords.DEFAULT_USER);
         return plan(context)
                 .flatMap(plan -> files(context).rotation().at())
                 .map(credentials::rotated)

@@ -50,7 +50,7 @@ final class SentinelSession implements AutoCloseable {
     /** Where the primary is by its word; empty when it does not answer now. */
     Optional<String> primaryAddress() {
         try {
-            return Optional.of(open().sentinelGetMasterAddrByName(credentials.clusterName())
+            return Optional.of(open().sentinelGetMasterAddrByName(credentials.primaryName())
                     .get(0));
         } catch (JedisException e) {
             close();
@@ -71,7 +71,7 @@ final class SentinelSession implements AutoCloseable {
     /** @param ip where the primary was */
     Progress progress(String ip) {
         try {
-            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.clusterName()));
+            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.primaryName()));
             if (!ip.equals(primary.address().host())) {
                 return Progress.POSSIBLE;
             }
@@ -89,7 +89,7 @@ final class SentinelSession implements AutoCloseable {
 
     /** Ends a failover that has not promoted anybody, which a sentinel would else carry out when its TILT is over. */
     void forgetFailover() {
-        open().sentinelReset(credentials.clusterName());
+        open().sentinelReset(credentials.primaryName());
     }
 
     /** Whether it has lost its sense of time: for 30 s it says OK to a failover then and does nothing. */
@@ -103,7 +103,7 @@ final class SentinelSession implements AutoCloseable {
      */
     boolean isCalmlyWatching(String ip) {
         try {
-            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.clusterName()));
+            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.primaryName()));
             return ip.equals(primary.address().host()) && !primary.isDown() && !primary.isFailingOver();
         } catch (JedisException e) {
             close();

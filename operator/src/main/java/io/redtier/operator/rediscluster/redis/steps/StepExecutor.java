@@ -83,7 +83,7 @@ public class StepExecutor {
             monitor(monitor, credentials);
         } else if (step instanceof Configure configure) {
             try (Jedis jedis = sentinel(configure.sentinel(), credentials)) {
-                jedis.sentinelSet(credentials.clusterName(), parameters(configure.settings(), credentials));
+                jedis.sentinelSet(credentials.primaryName(), parameters(configure.settings(), credentials));
             }
         } else if (step instanceof Lower lower) {
             lower(lower, credentials);
@@ -122,7 +122,7 @@ public class StepExecutor {
     private void lower(Lower step, ClusterCredentials credentials) {
         for (SentinelView sentinel : step.sentinels()) {
             try (Jedis jedis = sentinel(sentinel, credentials)) {
-                List<String> primary = jedis.sentinelGetMasterAddrByName(credentials.clusterName());
+                List<String> primary = jedis.sentinelGetMasterAddrByName(credentials.primaryName());
                 if (primary == null || !primary.contains(step.primaryIp())) {
                     throw new StalePlanException(step);
                 }
@@ -132,7 +132,7 @@ public class StepExecutor {
     }
 
     private static void setDownAfter(Jedis sentinel, long millis, ClusterCredentials credentials) {
-        sentinel.sentinelSet(credentials.clusterName(), Map.of("down-after-milliseconds", String.valueOf(millis)));
+        sentinel.sentinelSet(credentials.primaryName(), Map.of("down-after-milliseconds", String.valueOf(millis)));
     }
 
     /**
@@ -146,7 +146,7 @@ public class StepExecutor {
             SentinelSettings settings,
             long epoch,
             ClusterCredentials credentials) {
-        String name = credentials.clusterName();
+        String name = credentials.primaryName();
         String port = String.valueOf(RedisPorts.REDIS);
         List<String> set = new ArrayList<>(List.of("SET", name));
         parameters(settings, credentials).forEach((key, value) -> set.addAll(List.of(key, value)));

@@ -110,7 +110,7 @@ public class SwitchoverExecutor {
 
     private static void begin(SentinelSession sentinel, Switchover step, ClusterCredentials credentials) {
         try {
-            sentinel.open().sentinelFailover(credentials.clusterName());
+            sentinel.open().sentinelFailover(credentials.primaryName());
         } catch (JedisConnectionException e) {
             // That says nothing: it may have begun.
             LOG.infof(
@@ -134,7 +134,7 @@ public class SwitchoverExecutor {
                     + " is in TILT mode after a clock jump or CPU starvation, and takes no action for 30 s");
         }
         Set<String> wanted = step.replicas().stream().map(NodeView::ip).collect(Collectors.toSet());
-        boolean found = sentinel.sentinelReplicas(credentials.clusterName()).stream()
+        boolean found = sentinel.sentinelReplicas(credentials.primaryName()).stream()
                 .map(SentinelEntry::new)
                 .anyMatch(replica -> wanted.contains(replica.address().host()) && replica.isCandidate());
         if (!found) {
