@@ -16,6 +16,9 @@ read_line() {
 }
 read_line "$auth/password"
 password=$line
+# The user of that password; empty for the user default.
+read_line "$auth/username"
+administrator=$line
 . "$config/identity.sh"
 
 # The name under which the sentinels monitor the primary.
@@ -54,7 +57,8 @@ reply() {
   elif [ -z "$password" ]; then # redis-cli would send an empty password, and print the error before the reply
     timeout "${reply_seconds:-2}" redis-cli $options -h "$host" -p "$port" "$@" || true
   else
-    REDISCLI_AUTH=$password timeout "${reply_seconds:-2}" redis-cli $options --no-auth-warning -h "$host" -p "$port" "$@" || true
+    REDISCLI_AUTH=$password timeout "${reply_seconds:-2}" redis-cli $options ${administrator:+--user "$administrator"} \
+      --no-auth-warning -h "$host" -p "$port" "$@" || true
   fi
 }
 
@@ -63,11 +67,12 @@ call() {
   reply "$@" 2>/dev/null
 }
 
-# admin COMMAND...: asks this pod's own Redis as the default user, whose password no other one of this pod may replace: it may
+# admin COMMAND...: asks this pod's own Redis as the administrator, whose password no other one of this pod may replace: it may
 # write snapshots and set directives.
 admin() {
   find_options "$POD_IP" 6379
-  REDISCLI_AUTH=$password timeout 2 redis-cli $options --no-auth-warning -h "$POD_IP" "$@" 2>/dev/null || true
+  REDISCLI_AUTH=$password timeout 2 redis-cli $options ${administrator:+--user "$administrator"} --no-auth-warning \
+    -h "$POD_IP" "$@" 2>/dev/null || true
 }
 
 # cli HOST PORT COMMAND...: asks something.
@@ -201,13 +206,23 @@ replication_lines() {
   echo "masterauth $1"
 }
 
+# Prints the directive for the administrator, with the hash of the password.
+administrator_line() {
+  printf 'user %s on #%s ~* &* +@all\n' "${administrator:-default}" "$(printf '%s' "$password" | sha256sum | cut -d ' ' -f 1)"
+}
+
+# Prints the directive that sets the administrator's password. With another administrator, the file of users defines default.
+password_line() {
+  if [ -n "$administrator" ]; then administrator_line; else printf 'requirepass %s\n' "$(quoted "$password")"; fi
+}
+
 # The lines of redis.conf that say who may log in, and as whom this node copies from its primary.
 access_lines() {
   if [ -z "$password" ]; then
     replication_lines "$CLUSTER_UID" # no secret, but another RedisCluster has another one
     return 0
   fi
-  printf 'requirepass %s\n' "$(quoted "$password")"
+  password_line
   if [ -s "$users/users.conf" ]; then
     cat "$users/users.conf"
     printf 'masteruser redtier-replication\nmasterauth %s\n' "$(quoted "$(cat "$users/replication")")"

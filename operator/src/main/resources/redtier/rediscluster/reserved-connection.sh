@@ -25,7 +25,7 @@ open_reserved_connection() {
     exec <>"$reserved" >>"$reserved.replies" 2>&1
     if [ -n "$password" ]; then export REDISCLI_AUTH="$password"; fi
     # shellcheck disable=SC2086
-    exec redis-cli $options --no-auth-warning -h "$POD_IP"
+    exec redis-cli $options ${administrator:+--user "$administrator"} --no-auth-warning -h "$POD_IP"
   ) &
   echo $! >"$reserved.pid"
 }

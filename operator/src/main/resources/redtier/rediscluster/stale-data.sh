@@ -116,7 +116,7 @@ queue() {
   find_options "$POD_IP" 6379
   # shellcheck disable=SC2086
   {
-    [ -z "$password" ] || printf 'AUTH %s\n' "$(quoted "$password")"
+    [ -z "$password" ] || printf 'AUTH %s %s\n' "${administrator:-default}" "$(quoted "$password")"
     printf '%s\n' "$@"
   } | redis-cli $options -h "$POD_IP" --pipe --pipe-timeout 0 >/dev/null 2>&1 &
 }

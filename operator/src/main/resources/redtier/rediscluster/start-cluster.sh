@@ -136,11 +136,11 @@ last_key() {
   if [ -n "$last" ] && has_place; then sed -n -E 's/^(masterauth|primaryauth) "?([^"]+)"?$/\2/p' "$last"; fi
 }
 
-# Who may log in, and by which key this node and those that copy it know each other. The default user's password is not
+# Who may log in, and by which key this node and those that copy it know each other. The administrator's password is not
 # written down in plain words, for a volume may outlive the RedisCluster.
 shard_access_lines() {
   if [ -n "$password" ]; then
-    printf 'user default on #%s ~* &* +@all\n' "$(printf '%s' "$password" | sha256sum | cut -d ' ' -f 1)"
+    administrator_line
     if [ -s "$users/users.conf" ]; then sed '/^user redtier-replication /d' "$users/users.conf"; fi
   fi
   replication_lines "$key"

@@ -73,7 +73,7 @@ else
     echo "$bind"
     echo "dir $run"
     echo "$announce"
-    if [ -n "$password" ]; then printf 'requirepass %s\n' "$(quoted "$password")"; fi
+    if [ -n "$password" ]; then password_line; fi
     if [ -s "$users/sentinel-users.conf" ]; then
       user_lines
       printf 'sentinel sentinel-user redtier-sentinel\nsentinel sentinel-pass %s\n' "$(cat "$users/sentinel")"

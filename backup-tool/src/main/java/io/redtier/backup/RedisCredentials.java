@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
 /**
  * How the nodes of one RedisCluster know each other, from the files that their pods have, too.
  *
- * @param passwordFile holds the password of the default user; missing where there is none
+ * @param passwordFile holds the password of the administrator; missing where there is none
  * @param host the name in the certificates of the nodes; empty where they speak without TLS
  * @param certificates the folder with {@code tls.crt}, {@code tls.key} and {@code ca.crt}
  */
@@ -31,6 +31,12 @@ record RedisCredentials(Path passwordFile, Optional<String> host, Path certifica
         return Files.exists(passwordFile)
                 ? Optional.of(Files.readString(passwordFile).strip())
                 : Optional.empty();
+    }
+
+    /** Reads the name of the administrator; empty for the user default. */
+    Optional<String> user() throws IOException {
+        Path file = passwordFile.resolveSibling("username");
+        return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }
 
     /** Returns the TLS sockets for connections to Redis nodes; null without TLS. */

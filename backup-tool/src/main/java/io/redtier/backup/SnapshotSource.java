@@ -27,7 +27,10 @@ final class SnapshotSource implements AutoCloseable {
         SnapshotSource source = new SnapshotSource(RespConnection.open(host, port, login.tls(), SILENCE));
         try {
             Optional<String> password = login.password();
-            if (password.isPresent()) {
+            Optional<String> user = login.user();
+            if (password.isPresent() && user.isPresent()) {
+                source.require("AUTH", user.get(), password.get());
+            } else if (password.isPresent()) {
                 source.require("AUTH", password.get());
             }
             return source;

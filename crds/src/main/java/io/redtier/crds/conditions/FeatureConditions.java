@@ -26,7 +26,7 @@ public interface FeatureConditions {
         Reason CLIENT = TYPE.isTrue("Client", "The Secret contains the restricted user for apps.");
         Reason NOT_APPLIED = TYPE.isFalse("NotApplied", "The Secret does not contain the restricted user yet.");
         Reason ADMINISTRATOR = TYPE.isFalse(
-                "Administrator", "The Secret contains the default user, as `spec.auth.bindingUser` requests.");
+                "Administrator", "The Secret contains the administrator, as `spec.auth.bindingUser` requests.");
         Reason BINDING_UNRESTRICTED = TYPE.warning(
                 "BindingUnrestricted",
                 "The Secret contains the default user because the RedisCluster was created before `spec.auth.bindingUser` existed.");

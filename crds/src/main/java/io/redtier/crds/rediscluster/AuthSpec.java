@@ -26,9 +26,15 @@ import lombok.Data;
         value = "!has(self.enabled) || self.enabled || !has(self.bindingUser)",
         message = "bindingUser has no effect with enabled: false; remove it, or set enabled: true",
         fieldPath = ".bindingUser")
+@ValidationRule(
+        value = "!has(self.enabled) || self.enabled || !(has(self.defaultUser) || has(self.allowRestore))",
+        message = "defaultUser and allowRestore have no effect with enabled: false; remove them, or set enabled: true")
 @SchemaCustomizer(value = MapLists.class, input = "users[name]")
 @Data
 public class AuthSpec {
+
+    /** The user with all permissions where the user default is restricted. */
+    public static final String ADMINISTRATOR = "redtier-admin";
 
     @JsonPropertyDescription("Whether clients must authenticate with a password. Default: true.")
     @Default("true")
@@ -42,10 +48,16 @@ public class AuthSpec {
     // No default in the schema: the API server would fill it in for objects that it has stored before, too.
     @JsonPropertyDescription(
             "The user whose credentials are in the Secret <name>-binding. Client: a user for apps that can access all"
-                    + " data but cannot reconfigure the server. Administrator: the default user, with all permissions. Default:"
+                    + " data but cannot reconfigure the server. Administrator: the user with all permissions. Default:"
                     + " Client for new RedisClusters. A RedisCluster created before this field existed keeps Administrator and "
                     + "reports that in its status.")
     private BindingUser bindingUser;
+
+    @JsonPropertyDescription(
+            "The permissions of the user default, as which clients without a username log in. Client: those of the user"
+                    + " for apps; default then accepts the passwords of passwordSecretRef and of the Secret <name>-binding, and"
+                    + " administrators use redtier-admin from the Secret <name>-auth. Immutable. Default: Administrator.")
+    private BindingUser defaultUser;
 
     @JsonPropertyDescription(
             "Rotation of the passwords that the operator generates, including those of workloads. Default: passwords "
@@ -62,4 +74,9 @@ public class AuthSpec {
             "Whether the user for apps may run RESTORE, which Spring Session and Redisson need to rename keys in Cluster"
                     + " mode. A crafted payload can crash or take over the server. Default: false.")
     private Boolean allowRestore;
+
+    /** Returns whether the user default has the permissions of apps. */
+    public boolean restrictsDefaultUser() {
+        return defaultUser == BindingUser.Client;
+    }
 }

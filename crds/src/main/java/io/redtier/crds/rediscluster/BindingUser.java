@@ -1,9 +1,9 @@
 package io.redtier.crds.rediscluster;
 
-/** Whose login the Secret {@code <name>-binding} holds. */
+/** The permissions of the user in the Secret {@code <name>-binding}, or of the user default. */
 public enum BindingUser {
     /** A user for apps: all data, and nothing that changes the server. */
     Client,
-    /** The user default, who may do everything. */
+    /** All permissions. */
     Administrator
 }

@@ -93,6 +93,11 @@ import lombok.Data;
                 + " on a new RedisCluster",
         fieldPath = ".sentinel.primaryName")
 @ValidationRule(
+        value = "(has(self.auth) && has(self.auth.defaultUser) && self.auth.defaultUser == 'Client') =="
+                + " (has(oldSelf.auth) && has(oldSelf.auth.defaultUser) && oldSelf.auth.defaultUser == 'Client')",
+        message = "auth.defaultUser is immutable; create a new RedisCluster with the value you want and migrate the data",
+        fieldPath = ".auth.defaultUser")
+@ValidationRule(
         value = "!has(self.externalAccess) || !has(self.auth) || !has(self.auth.enabled) || self.auth.enabled",
         message =
                 "externalAccess exposes Redis to other networks and requires a password; remove externalAccess, or create"

@@ -62,7 +62,7 @@ public record ClusterConnection(
         if (auth != null && Boolean.FALSE.equals(auth.getEnabled())) {
             secret = null;
             key = null;
-        } else if (auth != null && auth.getPasswordSecretRef() != null) {
+        } else if (auth != null && auth.getPasswordSecretRef() != null && !auth.restrictsDefaultUser()) {
             secret = auth.getPasswordSecretRef().getName();
             key = Optional.ofNullable(auth.getPasswordSecretRef().getKey()).orElse(DEFAULT_KEY);
         }

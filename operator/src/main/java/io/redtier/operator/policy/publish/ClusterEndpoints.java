@@ -133,6 +133,7 @@ public final class ClusterEndpoints {
                             new ClusterEndpoint(
                                     connection.primaries(),
                                     connection.replicas(),
+                                    isDefaultRestricted(cluster) ? AuthSpec.ADMINISTRATOR : null,
                                     password.orElse(null),
                                     tls
                                             ? Transport.tls(
@@ -140,7 +141,7 @@ public final class ClusterEndpoints {
                                                     ClusterFacts.of(cluster).primaryHost(),
                                                     certificates.getOrDefault("tls.crt", "")
                                                             + certificates.getOrDefault("tls.key", ""))
-                                            : Transport.PLAIN));
+                                            : Transport.PLAIN, false));
         }
     }
 
@@ -157,6 +158,7 @@ public final class ClusterEndpoints {
     private Optional<String> password(RedisCluster cluster, ClusterConnection connection) {
         String namespace = connection.id().namespace();
         SecretKeyRef given = Optional.ofNullable(cluster.getSpec().getAuth())
+                .filter(auth -> !auth.restrictsDefaultUser())
                 .map(AuthSpec::getPasswordSecretRef)
                 .orElse(null);
         Secret own = watch.secrets().get(namespace, connection.passwordSecret());
@@ -171,5 +173,9 @@ public final class ClusterEndpoints {
         return given == null || secret != null && PasswordConsent.isGiven(cluster, given, secret)
                 ? PasswordEntry.read(secret, connection.passwordKey())
                 : Optional.empty();
+    }
+
+    private static boolean isDefaultRestricted(RedisCluster cluster) {
+        return cluster.getSpec().getAuth() != null && cluster.getSpec().getAuth().restrictsDefaultUser();
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.adoption;
 
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.redtier.crds.rediscluster.Mode;
@@ -36,6 +37,9 @@ final class ImmutableFields {
                                 .map(any -> found.file(ClusterNames.PRIMARY_NAME_FILE).orElse(ClusterNames.primary(cluster)))
                                 .filter(name -> !name.equals(ClusterNames.monitored(cluster)))
                                 .map(name -> "spec.sentinel.primaryName: " + name),
+                        template.map(ImmutableFields::restrictsDefaultUser)
+                                .filter(restricted -> restricted != ClusterSpec.restrictsDefaultUser(cluster))
+                                .map(restricted -> "spec.auth.defaultUser: " + (restricted ? "Client" : "Administrator")),
                         template.map(ImmutableFields::hasPassword)
                                 .filter(enabled -> enabled != ClusterSpec.hasPassword(cluster))
                                 .map(enabled -> "spec.auth.enabled: " + enabled))
@@ -66,5 +70,12 @@ final class ImmutableFields {
 
     private static boolean hasPassword(PodTemplateSpec template) {
         return template.getSpec().getVolumes().stream().anyMatch(volume -> "auth".equals(volume.getName()));
+    }
+
+    private static boolean restrictsDefaultUser(PodTemplateSpec template) {
+        return template.getSpec().getVolumes().stream()
+                .filter(volume -> "auth".equals(volume.getName()) && volume.getSecret() != null)
+                .flatMap(volume -> volume.getSecret().getItems().stream())
+                .anyMatch(item -> Passwords.USERNAME_KEY.equals(item.getPath()));
     }
 }

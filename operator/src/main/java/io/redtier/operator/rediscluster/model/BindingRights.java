@@ -35,7 +35,7 @@ public final class BindingRights implements ConditionSource {
         List<Condition> before = ClusterSpec.conditions(cluster);
         return Optional.ofNullable(cluster.getSpec().getAuth().getBindingUser())
                 .map(BindingUser.Client::equals)
-                .or(() -> bound.map(user -> !user.equals(Passwords.DEFAULT_USER)))
+                .or(() -> bound.map(user -> !user.equals(Passwords.administrator(cluster))))
                 .orElseGet(() -> BindingRestricted.TYPE
                         .findIn(before)
                         .map(condition -> !BindingRestricted.BINDING_UNRESTRICTED.matches(condition)
@@ -56,7 +56,7 @@ public final class BindingRights implements ConditionSource {
         }
         return cluster.getSpec().getAuth().getBindingUser() != null
                 ? BindingRestricted.ADMINISTRATOR.with(
-                        secret + " holds the default user with full permissions, as the spec requests")
+                        secret + " holds the " + Passwords.administrator(cluster) + " user with full permissions, as the spec requests")
                 : BindingRestricted.BINDING_UNRESTRICTED.with(
                         secret + " holds the default user with full permissions. Set spec.auth.bindingUser to "
                                 + "Client if only apps use it, or else to Administrator");

@@ -98,9 +98,14 @@ public final class ClusterSpec {
         return Boolean.TRUE.equals(cluster.getSpec().getAuth().getEnabled());
     }
 
-    /** Whether the operator makes the password itself. */
+    /** Returns whether the operator generates the administrator's password. */
     public static boolean generatesPassword(RedisCluster cluster) {
-        return hasPassword(cluster) && cluster.getSpec().getAuth().getPasswordSecretRef() == null;
+        return hasPassword(cluster) && (cluster.getSpec().getAuth().getPasswordSecretRef() == null || restrictsDefaultUser(cluster));
+    }
+
+    /** Returns whether the user default has the permissions of apps. */
+    public static boolean restrictsDefaultUser(RedisCluster cluster) {
+        return cluster.getSpec().getAuth().restrictsDefaultUser();
     }
 
     /** Name of the Secret that holds the password; call it only when there is one. */

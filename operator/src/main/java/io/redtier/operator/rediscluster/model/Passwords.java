@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.model;
 
+import io.redtier.crds.rediscluster.AuthSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -17,9 +18,22 @@ public final class Passwords {
     /** Whom a client is logged in as that names no user. */
     public static final String DEFAULT_USER = "default";
 
+    /** The entry of the Secret {@code <name>-auth}, and the file in pods, with an administrator other than default. */
+    public static final String USERNAME_KEY = "username";
+
     private static final String GIVEN = "redtier.given-password";
 
     private Passwords() {}
+
+    /** Returns the name of the user with all permissions, whose password {@link #of} returns. */
+    public static String administrator(RedisCluster cluster) {
+        return ClusterSpec.restrictsDefaultUser(cluster) ? AuthSpec.ADMINISTRATOR : DEFAULT_USER;
+    }
+
+    /** Returns the password that {@link #findGiven} has found in this reconciliation. */
+    public static Optional<String> given(Context<RedisCluster> context) {
+        return context.managedWorkflowAndDependentResourceContext().get(GIVEN, String.class);
+    }
 
     /**
      * Looks for the password that the user gives and keeps it for {@link #of} in this reconciliation.
@@ -28,14 +42,14 @@ public final class Passwords {
      */
     public static Optional<BlockingError> findGiven(
             RedisCluster cluster, ReferencedSecrets secrets, Context<RedisCluster> context) {
-        if (!ClusterSpec.hasPassword(cluster) || ClusterSpec.generatesPassword(cluster)) {
+        SecretKeyRef ref = cluster.getSpec().getAuth().getPasswordSecretRef();
+        if (!ClusterSpec.hasPassword(cluster) || ref == null) {
             return Optional.empty();
         }
         String namespace = cluster.getMetadata().getNamespace();
-        String name = ClusterSpec.passwordSecret(cluster);
-        String key = ClusterSpec.passwordKey(cluster);
+        String name = ref.getName();
+        String key = ref.getKey();
         Secret secret = secrets.get(cluster, name);
-        SecretKeyRef ref = cluster.getSpec().getAuth().getPasswordSecretRef();
         if (secret != null && !PasswordConsent.isGiven(cluster, ref, secret)) {
             secrets.forget(cluster);
             return Optional.of(new BlockingError(
@@ -69,7 +83,7 @@ public final class Passwords {
     }
 
     /**
-     * The password of the default user, or empty when Redis asks for none or the Secret of the operator is not there
+     * The password of the administrator, or empty when Redis asks for none or the Secret of the operator is not there
      * yet. Where the user gives it, {@link #findGiven} must have found it in the same reconciliation. When its Secret
      * is gone, that of the users still says with which one the nodes run, or the binding of an earlier operator.
      */
@@ -79,11 +93,11 @@ public final class Passwords {
         }
         Optional<String> current = ClusterSpec.generatesPassword(cluster)
                 ? owned(ClusterNames.authSecret(cluster), context).flatMap(Passwords::read)
-                : context.managedWorkflowAndDependentResourceContext().get(GIVEN, String.class);
+                : given(context);
         return current.or(() -> owned(ClusterNames.usersSecret(cluster), context)
                         .flatMap(secret -> PasswordEntry.read(secret, DEFAULT_USER)))
                 .or(() -> owned(ClusterNames.bindingSecret(cluster), context)
-                        .filter(secret -> DEFAULT_USER.equals(userIn(secret)))
+                        .filter(secret -> administrator(cluster).equals(userIn(secret)))
                         .flatMap(Passwords::read));
     }
 
@@ -108,7 +122,7 @@ public final class Passwords {
     }
 
     private static String userIn(Secret binding) {
-        return PasswordEntry.read(binding, "username").orElse("");
+        return PasswordEntry.read(binding, USERNAME_KEY).orElse("");
     }
 
     /** A Secret that the operator made for the cluster. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.connection.LiveNodes;
@@ -95,7 +96,8 @@ public class Connections {
                 LOG.debugf("%s does not know the operator's user yet", node.getHost());
             }
         }
-        return connector.open(node, null, credentials.password().orElse(null), credentials.transport());
+        String user = credentials.administrator().equals(Passwords.DEFAULT_USER) ? null : credentials.administrator();
+        return connector.open(node, user, credentials.password().orElse(null), credentials.transport());
     }
 
     /** A node that was silent when it was replaced knows the previous one. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.PodRef;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -132,7 +133,7 @@ public class ScriptKiller {
             users.removeIf(user -> INTERNAL.contains(user));
             // The pod's reserved connection, and any connection that has not authenticated yet, have the default user.
             if (users.size() > 1) {
-                users.remove("default");
+                users.remove(users.contains(AuthSpec.ADMINISTRATOR) ? AuthSpec.ADMINISTRATOR : "default");
             }
         }
         return users;

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -40,10 +41,13 @@ public class AuthSecret extends KubernetesDependentResource<Secret, RedisCluster
     }
 
     public static Secret desired(RedisCluster cluster, String password) {
-        return new SecretBuilder()
+        SecretBuilder secret = new SecretBuilder()
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.authSecret(cluster), Labels.REDIS))
                 .withType("Opaque")
-                .addToData(ClusterNames.PASSWORD_KEY, SecretData.encode(password))
-                .build();
+                .addToData(ClusterNames.PASSWORD_KEY, SecretData.encode(password));
+        if (ClusterSpec.restrictsDefaultUser(cluster)) {
+            secret.addToData(Passwords.USERNAME_KEY, SecretData.encode(Passwords.administrator(cluster)));
+        }
+        return secret.build();
     }
 }

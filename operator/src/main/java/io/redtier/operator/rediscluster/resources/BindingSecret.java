@@ -47,7 +47,7 @@ public class BindingSecret extends OwnedResource<Secret> {
                         ? new Login(
                                 ClientUser.NAME,
                                 UserReconciliation.files(context).clientPassword())
-                        : new Login(Passwords.DEFAULT_USER, password));
+                        : new Login(Passwords.administrator(cluster), password));
     }
 
     /** Whom clients are to log in as. */

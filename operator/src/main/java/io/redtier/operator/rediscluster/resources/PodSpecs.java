@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -131,7 +132,10 @@ public final class PodSpecs {
             KeyToPath password = new KeyToPath(ClusterSpec.passwordKey(cluster), null, ClusterNames.PASSWORD_KEY);
             List<KeyToPath> entries =
                     users.stream().map(key -> new KeyToPath(key, null, key)).toList();
-            volumes.add(secret("auth", ClusterSpec.passwordSecret(cluster), List.of(password)));
+            List<KeyToPath> administrator = ClusterSpec.restrictsDefaultUser(cluster)
+                    ? List.of(password, new KeyToPath(Passwords.USERNAME_KEY, null, Passwords.USERNAME_KEY))
+                    : List.of(password);
+            volumes.add(secret("auth", ClusterSpec.passwordSecret(cluster), administrator));
             volumes.add(secret("users", ClusterNames.usersSecret(cluster), entries));
         }
         certificate.ifPresent(name -> volumes.add(secret(TlsPods.VOLUME, name, List.of())));

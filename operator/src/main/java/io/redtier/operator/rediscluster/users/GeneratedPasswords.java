@@ -89,7 +89,7 @@ final class GeneratedPasswords {
             previous.put(owner.user(), AclUser.hash(internal.of(owner)));
         }
         previous.put(ClientUser.NAME, AclUser.hash(client));
-        previous.put(Passwords.DEFAULT_USER, AclUser.hash(defaultPassword));
+        previous.put(Passwords.administrator(cluster), AclUser.hash(defaultPassword));
         internal = internal.rotated();
         client = RandomPassword.next();
         rotation = new PasswordRotation(Optional.of(now), asked, previous);

@@ -226,7 +226,7 @@ public class NodeUsers {
             jedis.aclSetUser(
                     change.name(),
                     Stream.concat(
-                                    Stream.of("on", "resetpass"),
+                                    Stream.of("on", "~*", "&*", "+@all", "resetpass"),
                                     password.hashes().stream().map(hash -> "#" + hash))
                             .toArray(String[]::new));
         } else {

@@ -24,14 +24,8 @@ public sealed interface UserChange {
         }
     }
 
-    /** Gives the default user these passwords and no others. */
-    record DefaultPassword(Set<String> hashes) implements UserChange {
-
-        @Override
-        public String name() {
-            return Passwords.DEFAULT_USER;
-        }
-    }
+    /** Gives the administrator these passwords and no others. */
+    record DefaultPassword(String name, Set<String> hashes) implements UserChange {}
 
     /** Takes a user away and cuts off who is logged in with it. */
     record Delete(String name) implements UserChange {}
@@ -62,11 +56,12 @@ public sealed interface UserChange {
     static List<UserChange> between(UserPlan.Users users, List<String> told, Map<String, Known> known) {
         Map<String, String> lines = byName(told);
         List<UserChange> changes = new ArrayList<>();
-        String defaultLine = lines.getOrDefault(Passwords.DEFAULT_USER, "");
+        String defaultLine = lines.getOrDefault(users.administrator(), "");
         if (!users.defaultHashes().isEmpty() && !hashes(defaultLine).equals(users.defaultHashes())) {
-            changes.add(new DefaultPassword(users.defaultHashes()));
+            changes.add(new DefaultPassword(users.administrator(), users.defaultHashes()));
         }
         Set<String> wanted = new HashSet<>(users.undecided());
+        wanted.add(users.administrator());
         for (AclUser user : users.users()) {
             wanted.add(user.name());
             String line = lines.get(user.name());

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.users;
 
+import java.util.Optional;
+import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.acl.WorkloadCommands;
@@ -24,15 +26,27 @@ import java.util.stream.Stream;
  * @param internal passwords of the users that the RedisCluster itself needs
  * @param given the users of the spec
  * @param workloads the user for apps, and those of workloads with policies
- * @param defaultHash hash of the default user's password; empty while that is not known
+ * @param defaultHash hash of the administrator's password; empty while that is not known
  * @param previous hashes of passwords that work beside the new ones for a while, by user; not those of workloads
+ * @param restrictedHash the first password hash of the {@link RestrictedDefaultUser}; empty if default is the administrator
  */
 public record UserPlan(
         InternalPasswords internal,
         SpecUsers given,
         List<AclUser> workloads,
         String defaultHash,
-        Map<String, String> previous) {
+        Map<String, String> previous,
+        Optional<String> restrictedHash) {
+
+    /** Creates a plan whose administrator is the user default. */
+    public UserPlan(
+            InternalPasswords internal,
+            SpecUsers given,
+            List<AclUser> workloads,
+            String defaultHash,
+            Map<String, String> previous) {
+        this(internal, given, workloads, defaultHash, previous, Optional.empty());
+    }
 
     /**
      * A Secret takes 1 MiB: about 300 workloads, 2 to 3 KiB each. Nodes learn of further ones within seconds of their
@@ -40,8 +54,8 @@ public record UserPlan(
      */
     private static final int MOST_OF_A_SECRET = 900_000;
 
-    /** All users of one kind of node besides the default one, and the names of those to be left as they are. */
-    public record Users(List<AclUser> users, Set<String> undecided, Set<String> defaultHashes) {
+    /** All users of one kind of node besides the administrator, and the names of those to be left as they are. */
+    public record Users(List<AclUser> users, Set<String> undecided, Set<String> defaultHashes, String administrator) {
 
         /**
          * The same for a node of mode Cluster, which lets replicas in by the key of its shard.
@@ -58,7 +72,7 @@ public record UserPlan(
             } else {
                 own.add(InternalUsers.replication(key));
             }
-            return new Users(own, left, defaultHashes);
+            return new Users(own, left, defaultHashes, administrator);
         }
     }
 
@@ -72,7 +86,7 @@ public record UserPlan(
         users.addAll(given.users());
         workloads.forEach(
                 user -> users.add(user.name().equals(ClientUser.NAME) ? ClientUser.on(commands, user) : WorkloadCommands.on(commands, user)));
-        return new Users(accepting(users), given.undecided(), defaultHashes());
+        return complete(users);
     }
 
     /** The users of sentinels. Every client may ask them who the primary is. */
@@ -80,7 +94,7 @@ public record UserPlan(
         List<AclUser> users = new ArrayList<>(InternalUsers.onSentinels(internal));
         given.users().forEach(user -> users.add(client(user, SpecUsers.mark(user.name()))));
         workloads.forEach(user -> users.add(client(user, null)));
-        return new Users(accepting(users), given.undecided(), defaultHashes());
+        return complete(users);
     }
 
     /** Returns the users of a sentinel that has these {@link SentinelAliases}. */
@@ -89,19 +103,26 @@ public record UserPlan(
         return new Users(
                 plain.users().stream().map(user -> SentinelAliases.addTo(user, aliases)).toList(),
                 plain.undecided(),
-                plain.defaultHashes());
+                plain.defaultHashes(),
+                plain.administrator());
     }
 
-    private List<AclUser> accepting(List<AclUser> users) {
-        return users.stream()
-                .map(user -> user.accepting(previous.get(user.name())))
-                .toList();
+    /** Adds the previous passwords, and the restricted user default. */
+    private Users complete(List<AclUser> users) {
+        List<AclUser> all = new ArrayList<>();
+        users.forEach(user -> all.add(user.accepting(previous.get(user.name()))));
+        restrictedHash.ifPresent(hash -> all.add(0, RestrictedDefaultUser.of(all, hash)));
+        return new Users(all, given.undecided(), defaultHashes(), administrator());
+    }
+
+    private String administrator() {
+        return restrictedHash.isPresent() ? AuthSpec.ADMINISTRATOR : Passwords.DEFAULT_USER;
     }
 
     private Set<String> defaultHashes() {
         return defaultHash.isEmpty()
                 ? Set.of()
-                : Stream.of(defaultHash, previous.getOrDefault(Passwords.DEFAULT_USER, defaultHash))
+                : Stream.of(defaultHash, previous.getOrDefault(administrator(), defaultHash))
                         .collect(Collectors.toSet());
     }
 
@@ -126,7 +147,7 @@ public record UserPlan(
     public String dataNodesFile(Set<String> commands, Predicate<String> proven, String before) {
         Map<String, String> linesBefore = UserChange.byName(before.lines().toList());
         Set<String> certain = Stream.concat(
-                        Stream.of(ClientUser.NAME), Stream.of(Owner.values()).map(Owner::user))
+                        Stream.of(ClientUser.NAME, Passwords.DEFAULT_USER), Stream.of(Owner.values()).map(Owner::user))
                 .collect(Collectors.toSet());
         Stream<String> decided = onDataNodes(commands).users().stream()
                 .map(user -> certain.contains(user.name()) || proven.test(WorkloadCommands.everywhere(user.line()))

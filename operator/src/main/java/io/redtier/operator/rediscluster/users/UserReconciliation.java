@@ -137,6 +137,7 @@ public class UserReconciliation {
         if (!given.problems().isEmpty()) {
             secrets.forget(cluster);
         }
+        String before = PasswordEntry.read(own, ClusterNames.USERS_FILE).orElse("");
         AclUser client = ClientUser.withPassword(
                 state.passwords.client(), Boolean.TRUE.equals(cluster.getSpec().getAuth().getAllowRestore()));
         UserPlan plan = new UserPlan(
@@ -145,8 +146,8 @@ public class UserReconciliation {
                 Stream.concat(Stream.of(client), workloads(cluster, context))
                         .toList(),
                 defaultPassword.map(AclUser::hash).orElse(""),
-                state.passwords.rotation().previous());
-        String before = PasswordEntry.read(own, ClusterNames.USERS_FILE).orElse("");
+                state.passwords.rotation().previous(),
+                restrictedHash(cluster, client, before, context));
         Set<Pod> pods = context.getSecondaryResources(Pod.class);
         state.memory.keep(pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet()));
         state.files = StartFiles.of(
@@ -166,6 +167,17 @@ public class UserReconciliation {
         context.managedWorkflowAndDependentResourceContext().put(PLAN, plan);
     }
 
+    private static Optional<String> restrictedHash(
+            RedisCluster cluster, AclUser client, String before, Context<RedisCluster> context) {
+        if (!ClusterSpec.restrictsDefaultUser(cluster)) {
+            return Optional.empty();
+        }
+        Optional<String> provided = cluster.getSpec().getAuth().getPasswordSecretRef() == null
+                ? Optional.empty()
+                : Passwords.given(context).map(AclUser::hash).or(() -> RestrictedDefaultUser.hashIn(before));
+        return Optional.of(provided.orElse(client.passwordHash()));
+    }
+
     /** What {@link #prepare} has found, for a RedisCluster that asks for a password. */
     public static Files files(Context<RedisCluster> context) {
         return context.managedWorkflowAndDependentResourceContext().getMandatory(FILES, Files.class);
@@ -180,7 +192,7 @@ public class UserReconciliation {
                         Passwords.of(cluster, context),
                         plan(context).map(UserPlan::internal))
                 .withPodId(PodIdentity.of(cluster).id())
-                .withNames(ClusterNames.monitored(cluster), Passwords.DEFAULT_USER);
+                .withNames(ClusterNames.monitored(cluster), Passwords.administrator(cluster));
         return plan(context)
                 .flatMap(plan -> files(context).rotation().at())
                 .map(credentials::rotated)

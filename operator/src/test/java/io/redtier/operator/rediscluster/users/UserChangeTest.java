@@ -26,7 +26,7 @@ class UserChangeTest {
     private Set<String> undecided = Set.of();
 
     private List<UserChange> changes(List<String> told, Map<String, Known> known) {
-        return UserChange.between(new UserPlan.Users(users, undecided, Set.of(HASH)), told, known);
+        return UserChange.between(new UserPlan.Users(users, undecided, Set.of(HASH), "default"), told, known);
     }
 
     private static String line(AclUser user) {
@@ -77,9 +77,9 @@ class UserChangeTest {
         String earlier = DEFAULT.replace(HASH, AclUser.hash("earlier"));
 
         assertThat(changes(List.of(earlier, line(PROBE)), remembered(PROBE)))
-                .containsExactly(new DefaultPassword(Set.of(HASH)));
+                .containsExactly(new DefaultPassword("default", Set.of(HASH)));
         assertThat(changes(List.of(DEFAULT.replace("#" + HASH, "nopass"), line(PROBE)), remembered(PROBE)))
-                .containsExactly(new DefaultPassword(Set.of(HASH)));
+                .containsExactly(new DefaultPassword("default", Set.of(HASH)));
     }
 
     @Test
