@@ -18,6 +18,14 @@ public interface FeatureConditions {
                 "A Secret lacks the label `redtier.io/use=allowed`. The previous passwords stay in use.");
     }
 
+    interface PasswordSecretAtRisk {
+        ConditionType TYPE = badIfTrue(
+                "PasswordSecretAtRisk",
+                "Present while a Secret in `spec.auth` belongs to another Helm release. The condition is only a warning.");
+        Reason OTHER_HELM_RELEASE = TYPE.warning(
+                "OtherHelmRelease", "Uninstalling that release deletes the Secret. Copy the password to a new Secret.");
+    }
+
     interface BindingRestricted {
         ConditionType TYPE = goodIfTrue(
                         "BindingRestricted",

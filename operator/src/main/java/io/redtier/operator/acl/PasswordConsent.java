@@ -84,7 +84,7 @@ public final class PasswordConsent {
                 : references(cluster).map(PasswordConsent::entry).toList();
     }
 
-    private static Stream<SecretKeyRef> references(RedisCluster cluster) {
+    static Stream<SecretKeyRef> references(RedisCluster cluster) {
         Optional<AuthSpec> auth = Optional.ofNullable(cluster.getSpec().getAuth());
         return Stream.concat(
                         auth.map(AuthSpec::getPasswordSecretRef).stream(),

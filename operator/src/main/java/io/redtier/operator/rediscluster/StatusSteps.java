@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.acl.HelmOwnedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.quarkus.arc.All;
@@ -78,6 +79,7 @@ final class StatusSteps {
         Function<String, Secret> byName = name -> secrets.get(cluster, name);
         List<String> unlabelled = PasswordConsent.withoutConsent(cluster, byName);
         pass.status.add(Optional.of(PasswordConsent.condition(cluster, byName)));
+        pass.status.add(HelmOwnedSecrets.condition(cluster, byName));
         pass.status.edit(status -> status.setUnlabelledPasswords(unlabelled.isEmpty() ? null : unlabelled));
         if (Passwords.boundUser(cluster, pass.context).isEmpty()) {
             pass.status.edit(status -> status.setBinding(null));
