@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import io.redtier.kubectl.rollback.RollbackBlockers;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.crds.ApiVersions;
 import io.redtier.kubectl.kube.ExitCode;
@@ -11,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
-/** Removes {@code redtier.io/v1} from the managed fields of Redtier's objects. */
+/** Checks that a rollback is possible, and removes {@code redtier.io/v1} from the managed fields of Redtier's objects. */
 @Command(
         name = "prepare-rollback",
-        description = "Removes redtier.io/v1 from managed fields, for a rollback to 0.3.0 or earlier.")
+        description = "Checks that a rollback is possible, and removes redtier.io/v1 from managed fields.")
 final class PrepareRollbackCommand extends NamespacesCommand {
 
     private static final int ATTEMPTS = 5;
@@ -24,11 +25,16 @@ final class PrepareRollbackCommand extends NamespacesCommand {
     int run(Kubectl kubectl, Terminal terminal) {
         int changed = 0;
         int failed = 0;
+        int blocked = 0;
         for (Kind kind : Kind.values()) {
             // Named with its version, because a write through v1 would add an entry of v1.
             String resource = kind.resource().replaceFirst("\\.", "." + ApiVersions.STORAGE + ".");
             for (JsonNode object : kubectl.list(resource, WITH_MANAGED_FIELDS)) {
                 String subject = kind + " " + Kubectl.namespace(object) + "/" + Kubectl.name(object);
+                for (String blocker : kind == Kind.RedisCluster ? RollbackBlockers.of(object) : List.<String>of()) {
+                    terminal.say("error: " + subject + " cannot be rolled back: " + blocker);
+                    blocked++;
+                }
                 if (ManagedFields.hasV1Manifest(object)) {
                     terminal.say("warning: " + subject + " was last applied as redtier.io/v1; change its manifest"
                             + " to redtier.io/v1alpha1 and apply it");
@@ -43,6 +49,10 @@ final class PrepareRollbackCommand extends NamespacesCommand {
                     failed++;
                 }
             }
+        }
+        if (blocked > 0) {
+            throw new PluginFailure(
+                    ExitCode.FAILED, "do not roll back: versions before 1.1.0 cannot manage the RedisClusters above");
         }
         if (failed > 0) {
             throw new PluginFailure(
