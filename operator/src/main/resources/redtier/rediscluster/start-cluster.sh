@@ -17,7 +17,7 @@
 set -eu
 umask 077
 . "$(dirname "$0")/common.sh"
-. "$config/start.env" # SHARDS, PEERS, GATE_SECONDS, PERSISTENT, MAXMEMORY_PERCENT
+. "$config/start.env" # SHARDS, PEERS, GATE_SECONDS, PERSISTENT, MAXMEMORY_PERCENT, ANNOUNCED_DOMAIN
 . "$(dirname "$0")/volume.sh"
 . "$(dirname "$0")/damaged-files.sh"
 . "$(dirname "$0")/server-change.sh"
@@ -168,6 +168,11 @@ configuration() {
   echo "dir $data"
   echo "$persistence"
   echo "cluster-announce-ip $POD_IP"
+  if [ -n "${ANNOUNCED_DOMAIN:-}" ]; then
+    pod=${REDTIER_ORDINAL:-$(uname -n)}
+    echo "cluster-announce-hostname ${pod%%.*}.$ANNOUNCED_DOMAIN"
+    echo "cluster-preferred-endpoint-type hostname"
+  fi
   # What a primary tells of it, to those that read from replicas.
   echo "replica-announce-ip $POD_IP"
   shard_access_lines

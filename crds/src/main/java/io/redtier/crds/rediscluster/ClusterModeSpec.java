@@ -33,4 +33,9 @@ public class ClusterModeSpec {
                     + "the affected slots fail. Default: false.")
     @Default("false")
     private Boolean requireFullCoverage;
+
+    @JsonPropertyDescription(
+            "Whether Redis nodes tell clients their stable DNS names instead of their pod addresses. Changing it restarts"
+                    + " no pod. Not allowed with externalAccess. Default: false.")
+    private Boolean announceHostnames;
 }

@@ -98,6 +98,12 @@ import lombok.Data;
         message = "auth.defaultUser is immutable; create a new RedisCluster with the value you want and migrate the data",
         fieldPath = ".auth.defaultUser")
 @ValidationRule(
+        value = "!has(self.externalAccess) || !has(self.cluster) || !has(self.cluster.announceHostnames) ||"
+                + " !self.cluster.announceHostnames",
+        message = "the gateway of externalAccess translates only pod addresses, not host names; remove"
+                + " cluster.announceHostnames or externalAccess",
+        fieldPath = ".cluster.announceHostnames")
+@ValidationRule(
         value = "!has(self.externalAccess) || !has(self.auth) || !has(self.auth.enabled) || self.auth.enabled",
         message =
                 "externalAccess exposes Redis to other networks and requires a password; remove externalAccess, or create"

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import java.time.Duration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
@@ -68,6 +69,9 @@ final class NodeSteps {
         if (!pass.isPaused() && pass.observed.error().isEmpty()) {
             pass.observed = configure(pass.cluster, pass.observed, pass.context);
             pass.status.reportUnconfigured(pass.observed.configured().missed());
+            if (pass.observed.config().isChangingHostnames()) {
+                pass.dueIn = Optional.of(Duration.ofSeconds(1));
+            }
             ConfigMapRefresh.request(
                     pass.cluster, FullOfClients.among(pass.observed.nodes().nodes()), pass.context);
         }

@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import java.util.stream.Collectors;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -73,7 +76,10 @@ final class RolloutStep {
                 rolling,
                 rollout.rollingUpdate(),
                 DataVolumes.deletedClaims(cluster, context.getSecondaryResources(PersistentVolumeClaim.class)));
-        ClusterObservation planned = volumes.observation();
+        ClusterObservation planned = volumes.observation()
+                .withhold(volumes.observation().plan().steps().stream()
+                        .filter(step -> awaitsDnsCaches(step, pass))
+                        .collect(Collectors.toSet()));
         ReplacementCheck check = ReplacementCheck.of(cluster, context);
         Map<Step, String> withheld = new LinkedHashMap<>();
         if (!ClusterSpec.isPaused(cluster)) {
@@ -104,11 +110,22 @@ final class RolloutStep {
                         && !ClusterSpec.isPaused(cluster)
                         && maintenance.window().allows(Disruption.POD_RESTART)
                 ? spread.next(cluster, seen.pods(), nodes.topology().ownership(), rollout.rollingUpdate(), context)
-                        .filter(step -> check.ofStep(step).isEmpty())
+                        .filter(step -> check.ofStep(step).isEmpty() && !awaitsDnsCaches(step, pass))
                         .map(step -> ClusterState.of(error, rollout, nodes.with(step), seen.pods())
                                 .with(faults))
                         .orElse(state)
                 : state;
+    }
+
+    /** Returns whether a step is a switchover, not requested by a user, to a pod that clients may not find by name yet. */
+    private boolean awaitsDnsCaches(Step step, Reconciliation pass) {
+        return step instanceof Handover handover
+                && AnnouncedHostnames.areOn(pass.cluster)
+                && ClusterSpec.failoverRequest(pass.cluster, clock.instant()).isEmpty()
+                && pass.context
+                        .getSecondaryResourcesAsStream(Pod.class)
+                        .filter(pod -> pod.getMetadata().getName().equals(handover.replica().pod()))
+                        .anyMatch(pod -> AnnouncedHostnames.mayBeCached(pod, clock.instant()));
     }
 
     /** Returns the rejection of a Redis or sentinel pod: first of a missing pod, then of a future pod. */

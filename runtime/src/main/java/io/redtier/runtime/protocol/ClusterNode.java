@@ -69,6 +69,12 @@ public record ClusterNode(
         return NodeAddress.parse(endpoint.split("@", 2)[0]).host();
     }
 
+    /** Returns the announced host name, which is empty if there is none. */
+    public String hostname() {
+        String[] fields = endpoint.split(",", -1);
+        return fields.length > 1 ? fields[1] : "";
+    }
+
     /** Returns the ID of the target for each slot that is leaving, written as {@code [93->-id]}. */
     public Map<Integer, String> migrating() {
         return open(">");

@@ -226,12 +226,14 @@ public class RedisDocuments {
         HostAndPort node = node(endpoint, endpoint.host());
         for (int redirections = 0; ; redirections++) {
             try (Jedis redis = open(endpoint, node)) {
-                return action.apply(redis);
-            } catch (JedisMovedDataException e) {
-                if (redirections == MOST_REDIRECTIONS) {
-                    throw e;
+                try {
+                    return action.apply(redis);
+                } catch (JedisMovedDataException e) {
+                    if (redirections == MOST_REDIRECTIONS) {
+                        throw e;
+                    }
+                    node = endpoint.external() ? e.getTargetNode() : PodAddresses.resolve(e.getTargetNode(), redis);
                 }
-                node = e.getTargetNode();
                 if (!endpoint.hasNode(endpoint.external() ? node.toString() : node.getHost())) {
                     // It may name anybody, who would be shown the password.
                     throw new JedisDataException(

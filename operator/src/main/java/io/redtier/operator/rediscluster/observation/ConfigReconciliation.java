@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
@@ -60,6 +61,9 @@ public final class ConfigReconciliation {
         names.add(RedisConf.PRIORITY);
         names.add(RedisConf.REPLICAS_TO_WRITE);
         names.add(AvailabilityZones.DIRECTIVE);
+        if (ClusterSpec.isSharded(cluster)) {
+            names.addAll(List.of(AnnouncedHostnames.HOSTNAME, AnnouncedHostnames.ENDPOINT_TYPE));
+        }
         this.readings = new ObservedNodeConfig(names, users, load, !ClusterSpec.isPaused(cluster));
     }
 
@@ -109,7 +113,7 @@ public final class ConfigReconciliation {
                 nodes,
                 readings,
                 AvailabilityZones.addTo(
-                        RedisConf.byPod(cluster, all, observation.sentinels().barred(), readings::of),
+                        AnnouncedHostnames.addTo(RedisConf.byPod(cluster, all, observation.sentinels().barred(), readings::of), cluster, readings.all(), readings::knowsAllHostnames),
                         cluster,
                         all,
                         readings::of,
@@ -139,6 +143,12 @@ public final class ConfigReconciliation {
                 .map(at -> untold.withNote(TlsMove.SINCE, at.toString()))
                 .orElse(untold);
         return new Result(Optional.empty(), Optional.of(accepted), result.done(), unknown, synced.missed());
+    }
+
+    /** Returns whether a Redis node had not completed a change of {@code announceHostnames} when it was observed. */
+    public boolean isChangingHostnames() {
+        return readings.all().values().stream()
+                .anyMatch(has -> !AnnouncedHostnames.isApplied(cluster, has));
     }
 
     /** How the nodes are to be spoken to. */

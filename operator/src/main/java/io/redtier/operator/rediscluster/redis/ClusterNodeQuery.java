@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry;
@@ -53,6 +54,9 @@ record ClusterNodeQuery(
             }
             if (said.isLoading()) {
                 return new ClusterNodeQuery(said, Optional.empty(), "", "", false, List.of());
+            }
+            if (readings.of(pod.name()).filter(AnnouncedHostnames::isHalfApplied).isPresent()) {
+                readings.recordHostnames(pod.name(), text(nodes.get()));
             }
             List<?> now = (List<?>) time.get();
             long millis = 1000 * Long.parseLong(text(now.get(0))) + Long.parseLong(text(now.get(1))) / MICROS_PER_MILLI;

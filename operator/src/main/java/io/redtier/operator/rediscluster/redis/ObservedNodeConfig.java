@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
 import java.util.Collection;
@@ -33,6 +34,7 @@ public final class ObservedNodeConfig {
     private final Map<String, Map<String, String>> directivesByPod = new ConcurrentHashMap<>();
     private final Map<String, List<String>> usersByPod = new ConcurrentHashMap<>();
     private final Map<String, NodeLoad> loadByPod = new ConcurrentHashMap<>();
+    private final Set<String> knowingAllHostnames = ConcurrentHashMap.newKeySet();
 
     /**
      * @param names of the directives to ask for; may be empty
@@ -68,6 +70,23 @@ public final class ObservedNodeConfig {
     /** The directives of a pod's Redis by name, those that it knows; empty when it could not be asked. */
     public Optional<Map<String, String>> of(String pod) {
         return Optional.ofNullable(directivesByPod.get(pod));
+    }
+
+    /** Returns the directives of all pods that answered, by pod name. */
+    public Map<String, Map<String, String>> all() {
+        return Map.copyOf(directivesByPod);
+    }
+
+    /** Returns whether a pod in Cluster mode knows a host name for itself and for each peer that has not failed. */
+    public boolean knowsAllHostnames(String pod) {
+        return knowingAllHostnames.contains(pod);
+    }
+
+    /** @param nodes the pod's reply to CLUSTER NODES */
+    void recordHostnames(String pod, String nodes) {
+        if (ClusterNode.parseAll(nodes).stream().allMatch(node -> !node.hostname().isEmpty() || node.has("fail") || node.has("noaddr"))) {
+            knowingAllHostnames.add(pod);
+        }
     }
 
     /** The reply of a pod to ACL LIST; empty when it was not asked or did not answer. */

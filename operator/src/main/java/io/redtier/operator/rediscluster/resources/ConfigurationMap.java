@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -158,6 +159,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                     + "\"\nGATE_SECONDS="
                     + gateSeconds(ClusterSpec.shards(cluster).patienceMillis())
                     + "\nPERSISTENT=" + (ClusterSpec.isPersistent(cluster) ? "yes" : "no") + "\n"
+                    + (AnnouncedHostnames.areOn(cluster) ? "ANNOUNCED_DOMAIN=" + AnnouncedHostnames.domain(cluster) + "\n" : "")
                     + (Following.hasCopy(cluster) ? sourceShards(cluster) : "");
         }
         // More pods than the spec asks for have been started for the volumes of an earlier RedisCluster, or still hand

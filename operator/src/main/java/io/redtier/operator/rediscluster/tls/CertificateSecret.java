@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
+import java.util.stream.IntStream;
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.UseConsent;
@@ -51,9 +53,23 @@ final class CertificateSecret {
         KeyedCertificate given = Authorities.keyed(secret.getData(), "tls").orElseThrow();
         String trusted = Authorities.text(secret.getData(), "ca.crt").orElseThrow();
         return GivenCertificate.problem(given, trusted, hosts(cluster), now)
+                .or(() -> missingPodName(cluster, given))
                 .or(() -> OpenSslRules.problem(given.certificate(), trusted, now)
                         .filter(problem -> !isTolerated(given, problem, before, now)))
                 .map(what -> "in the Secret " + name + ", " + what);
+    }
+
+    private static Optional<String> missingPodName(RedisCluster cluster, KeyedCertificate given) {
+        if (!AnnouncedHostnames.areRequested(cluster)) {
+            return Optional.empty();
+        }
+        String domain = AnnouncedHostnames.domain(cluster);
+        return IntStream.range(0, ClusterSpec.dataPods(cluster))
+                .mapToObj(ordinal -> ClusterNames.primary(cluster) + "-" + ordinal + "." + domain)
+                .filter(host -> !GivenCertificate.names(given.names(), host))
+                .findFirst()
+                .map(host -> "tls.crt is not valid for " + host + "; add the name *." + domain
+                        + ", or remove spec.cluster.announceHostnames");
     }
 
     /** Versions before 0.3 checked less. A certificate that they put into use stays, and so do renewals with the same problem, with a warning in CertificatesValid. */
