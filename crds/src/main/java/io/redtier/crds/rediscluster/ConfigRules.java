@@ -30,6 +30,16 @@ public final class ConfigRules {
     private static final String TLS_TUNING_LIST =
             "['tls-prefer-server-ciphers', 'tls-session-caching', 'tls-session-cache-size', 'tls-session-cache-timeout']";
 
+    private static final String CLUSTER_TUNING_LIST =
+            "['cluster-allow-reads-when-down', 'cluster-allow-pubsubshard-when-down', 'cluster-slot-stats-enabled',"
+                    + " 'cluster-compatibility-sample-ratio', 'cluster-slot-migration-log-max-len']";
+    private static final String HOSTNAME_LIST = "['cluster-announce-hostname', 'cluster-preferred-endpoint-type']";
+    private static final String ADDRESS_LIST =
+            "['cluster-announce-ip', 'cluster-announce-port', 'cluster-announce-tls-port', 'cluster-announce-bus-port']";
+
+    /** The directives of Cluster mode that {@code spec.config} may hold, because they change no address, port or election. */
+    public static final List<String> CLUSTER_TUNING = names(CLUSTER_TUNING_LIST);
+
     /** The directives of {@link #FAMILIES} that {@code spec.config} may hold, because the operator never sets them. */
     public static final List<String> TLS_TUNING = names(TLS_TUNING_LIST);
 
@@ -56,9 +66,16 @@ public final class ConfigRules {
     static final String TLS_MESSAGE = "tls-protocols, tls-ciphers and tls-ciphersuites are set by spec.tls.minVersion"
             + " and spec.tls.cipherSuites; use these fields, and remove the directive from config";
     private static final String IN_FAMILY =
-            "d.matches('" + FAMILIES + "') && !(d in " + TLS_LIST + ") && !(d in " + TLS_TUNING_LIST + ")";
+            "d.matches('" + FAMILIES + "') && !(d in " + TLS_LIST + ") && !(d in " + TLS_TUNING_LIST + ") && !(d in " + CLUSTER_TUNING_LIST + ")";
     static final String OWNED = "!" + OWNED_LIST + NONE + " && !self.exists(d, " + IN_FAMILY + ")";
-    static final String OWNED_MESSAGE = "(" + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY
+    static final String OWNED_MESSAGE = "'cluster-enabled' in self ? 'cluster-enabled is set by spec.mode; remove it from config' :"
+            + " 'cluster-node-timeout' in self ? 'use spec.cluster.nodeTimeout instead of cluster-node-timeout' :"
+            + " 'cluster-require-full-coverage' in self ?"
+            + " 'use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage' : "
+            + HOSTNAME_LIST + NONE + " ? " + HOSTNAME_LIST + FIRST + "' is set by spec.cluster.announceHostnames; remove it from config' : "
+            + ADDRESS_LIST + NONE + " ? " + ADDRESS_LIST + FIRST
+            + "' is managed by the operator; remove it from config, and use spec.externalAccess for clients outside Kubernetes' : ("
+            + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY
             + "))[0] + ' is managed by the operator; remove it from config'";
     static final String DANGEROUS = "!" + DANGEROUS_LIST + NONE;
     static final String DANGEROUS_MESSAGE = DANGEROUS_LIST + FIRST

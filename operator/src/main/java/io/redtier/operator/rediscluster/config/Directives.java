@@ -59,6 +59,8 @@ final class Directives {
         all.put("busy-reply-threshold", "5000");
         all.put("client-output-buffer-limit", "normal 0 0 0 replica 268435456 67108864 60 pubsub 33554432 8388608 60");
         all.put("client-query-buffer-limit", "1073741824");
+        all.put("cluster-allow-pubsubshard-when-down", "yes");
+        all.put("cluster-allow-reads-when-down", "no");
         all.put("dynamic-hz", "yes");
         all.put("hz", "10");
         all.put("latency-monitor-threshold", "0");
