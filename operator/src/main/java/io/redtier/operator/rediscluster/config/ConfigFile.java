@@ -39,4 +39,9 @@ public final class ConfigFile {
         }
         return directives;
     }
+
+    /** Returns a value as Redis reads it from the file. CONFIG SET would take surrounding quotes for part of the value. */
+    public static String unquoted(String value) {
+        return value.matches("\"[^\"\\\\]*\"|'[^'\\\\]*'") ? value.substring(1, value.length() - 1) : value;
+    }
 }

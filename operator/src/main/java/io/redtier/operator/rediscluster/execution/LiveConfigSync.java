@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.execution;
 
+import io.redtier.operator.rediscluster.config.ConfigFile;
 import io.redtier.crds.rediscluster.ConfigRules;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
@@ -175,6 +176,7 @@ public class LiveConfigSync {
         Map<String, String> has = readings.of(node.pod()).orElse(Map.of());
         String version = node.data().version();
         SortedMap<String, String> other = new TreeMap<>(own);
+        other.replaceAll((name, value) -> ConfigFile.unquoted(value));
         other.entrySet().removeIf(entry -> isSame(version, entry.getKey(), entry.getValue(), has.get(entry.getKey())));
         other.keySet().removeAll(RedisConf.ofSourceFence(has));
         while (!other.isEmpty()) {
