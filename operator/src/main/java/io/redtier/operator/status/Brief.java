@@ -29,26 +29,63 @@ public final class Brief {
     private static final Pattern COMMAND = Pattern.compile(
             "\\b(?:kubectl|helm|redis-cli|ACL|CLIENT|CLUSTER|CONFIG|FUNCTION|SCRIPT|SENTINEL) .*?(?=[.;] |\\)|$)");
 
+    /** An error reply of Redis, up to the end of its sentence. */
+    private static final Pattern REDIS_ERROR =
+            Pattern.compile("(?<=: )(?:ERR|NOPERM|NOAUTH|WRONGPASS|MISCONF|OOM) .*?(?=\\. [A-Z]|; |$)");
+
+    /** The part of an error that only repeats the command and the directive. */
+    private static final Pattern REPETITION =
+            Pattern.compile("(?<=ERR )CONFIG SET failed \\(possibly related to argument '[^']*'\\) - ");
+
+    /** The introduction of a command that was left out. */
+    private static final Pattern INTRODUCTION = Pattern.compile("(?<=[.;]) [^.;]*:$");
+
     private Brief() {}
 
     /**
      * Returns the text itself if it is short; else its beginning, and its last sentence if there is room. A command or
-     * an approval is kept whole or left out, and never follows the beginning of another item of a list.
+     * an approval is kept whole or left out, and never follows the beginning of another item of a list. An error reply
+     * of Redis takes precedence over the last sentence.
      */
     public static String of(String text) {
         if (text.length() <= MOST) {
             return text;
         }
+        String plain = REPETITION.matcher(text).replaceAll("");
+        String brief = plain.length() <= MOST ? plain : shorten(plain);
+        return REDIS_ERROR
+                .matcher(plain)
+                .results()
+                .findFirst()
+                .filter(error -> !brief.contains(error.group()) && !APPROVAL.matcher(plain).find())
+                .map(error -> upToError(plain, error))
+                .orElse(brief);
+    }
+
+    /** Returns the beginning of the text and Redis's error, which says more than the advice after it. */
+    private static String upToError(String text, MatchResult error) {
+        if (error.end() + GAP.length() <= MOST) {
+            return text.substring(0, error.end()) + GAP.stripTrailing();
+        }
+        String reply = error.group().length() <= ADVICE ? error.group() : error.group().substring(0, ADVICE) + GAP.stripTrailing();
+        return beginning(text, cut(text, Math.min(error.start(), MOST - GAP.length() - reply.length()))) + GAP + reply;
+    }
+
+    private static String beginning(String text, int end) {
+        return INTRODUCTION.matcher(text.substring(0, end).strip()).replaceFirst("");
+    }
+
+    private static String shorten(String text) {
         int last = lastSentence(text);
         String advice = text.substring(last);
         if (last > 0 && advice.length() <= ADVICE) {
             int end = cut(text, Math.min(last, MOST - GAP.length() - advice.length()));
             if (!COMMAND.matcher(advice).find() || !startsAnotherItem(text.substring(end, last))) {
-                return text.substring(0, end).strip() + GAP + advice;
+                return beginning(text, end) + GAP + advice;
             }
         }
         String ending = APPROVAL.matcher(text).find() ? GAP + SEE_DETAILS : GAP.stripTrailing();
-        return text.substring(0, cut(text, MOST - ending.length())).strip() + ending;
+        return beginning(text, cut(text, MOST - ending.length())) + ending;
     }
 
     /** Returns where the last sentence or clause starts; an approval counts as one sentence. */

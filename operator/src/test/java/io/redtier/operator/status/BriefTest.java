@@ -53,6 +53,29 @@ class BriefTest {
         }
     }
 
+    @Test
+    void keepsTheErrorOfRedis() {
+        String error = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
+        for (int length = 1; length < 300; length += 7) {
+            String text = "spec.config.notify-keyspace-events \"" + "z".repeat(length) + "\" is rejected by Redis 8.8.0: ERR"
+                    + " CONFIG SET failed (possibly related to argument 'notify-keyspace-events') - " + error
+                    + ". Correct or remove it; until then, all nodes keep their configuration and only the users of this"
+                    + " generation are applied";
+
+            assertThat(Brief.of(text))
+                    .startsWith("spec.config.notify-keyspace-events")
+                    .contains("ERR Invalid event class character")
+                    .hasSizeLessThanOrEqualTo(Brief.MOST);
+        }
+    }
+
+    @Test
+    void leavesOutTheIntroductionOfAnOmittedCommand() {
+        String text = "word ".repeat(30) + "ends. To keep the volume: kubectl patch pv " + "x".repeat(150);
+
+        assertThat(Brief.of(text)).endsWith("ends. ...");
+    }
+
     private static String lostSlots(String slots, String id) {
         return "slots " + slots + " have no running owner. To give slots " + slots + " to shop-2 without data;"
                 + " their data will be lost: kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=" + id;
