@@ -132,8 +132,10 @@ final class CrdFiles {
             definition
                     .getSpec()
                     .getVersions()
-                    .forEach(version ->
-                            QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema()));
+                    .forEach(version -> {
+                        QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema());
+                        DurationHints.addTo(version.getSchema().getOpenAPIV3Schema());
+                    });
             return definition;
         }
     }
