@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
 public final class Durations {
     // GEP-2257 allows at most four parts of at most five digits.
     private static final Pattern WHOLE = Pattern.compile("([0-9]{1,5}(h|m|s|ms)){1,4}");
-    private static final Pattern PART = Pattern.compile("([0-9]{1,5})(h|ms|m|s)");
+    private static final Pattern PART = Pattern.compile("([0-9]+)(d|h|ms|m|s)");
     private static final long MAX_PART = 99_999;
+
+    private static final Pattern EXTENDED = Pattern.compile("([0-9]{1,12}(d|h|m|s|ms)){1,5}");
 
     private Durations() {}
 
@@ -24,12 +26,31 @@ public final class Durations {
                     quote(text) + " is not a valid duration; use up to four numbers with the units"
                             + " h, m, s, ms, such as \"500ms\", \"10s\" or \"1h30m\"");
         }
+        return sum(text);
+    }
+
+    /**
+     * Reads a duration string that may also have days and numbers of more than five digits, such as {@code 30d} or
+     * {@code 180000ms}.
+     *
+     * @throws IllegalArgumentException if the text is no duration; the message says what to write instead
+     */
+    public static Duration parseExtended(String text) {
+        if (text == null || !EXTENDED.matcher(text).matches()) {
+            throw new IllegalArgumentException(quote(text) + " is not a valid duration; use whole numbers with the units"
+                    + " d, h, m, s, ms, such as \"500ms\", \"1h30m\" or \"30d\"");
+        }
+        return sum(text);
+    }
+
+    private static Duration sum(String text) {
         Duration sum = Duration.ZERO;
         Matcher part = PART.matcher(text);
         while (part.find()) {
             long amount = Long.parseLong(part.group(1));
             sum = sum.plus(
                     switch (part.group(2)) {
+                        case "d" -> Duration.ofDays(amount);
                         case "h" -> Duration.ofHours(amount);
                         case "m" -> Duration.ofMinutes(amount);
                         case "s" -> Duration.ofSeconds(amount);

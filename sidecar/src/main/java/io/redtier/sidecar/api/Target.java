@@ -104,7 +104,7 @@ record Target(List<String> segments, Map<String, List<String>> query) {
     Duration duration(String name, Duration otherwise) {
         String value = text(name);
         try {
-            return value == null ? otherwise : Durations.parse(value);
+            return value == null ? otherwise : Durations.parseExtended(value);
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest("the parameter " + name + ": " + e.getMessage());
         }
