@@ -187,6 +187,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       type: object
@@ -197,6 +204,12 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     onRedisFailure:
@@ -216,6 +229,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                       type: object
@@ -239,6 +259,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       required:
@@ -261,6 +288,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                         maxWait:
@@ -271,6 +305,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                         mode:
                           default: Lock
@@ -346,6 +387,12 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     ttlJitterPercent:
@@ -379,6 +426,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                         maxAttempts:
@@ -534,6 +588,12 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     maxWait:
@@ -543,6 +603,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     minReplicasAcked:
                       default: 0
@@ -581,6 +647,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                         max:
@@ -591,6 +664,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       type: object
@@ -635,6 +715,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     maxAttempts:
                       default: 3
@@ -648,6 +734,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 1s, such as 30s or 5m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('1s')
                     workers:
@@ -1313,6 +1405,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       type: object
@@ -1325,6 +1424,12 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     onRedisFailure:
@@ -1352,6 +1457,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                       type: object
@@ -1386,6 +1498,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       required:
@@ -1416,6 +1535,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                         maxWait:
@@ -1429,6 +1555,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                         mode:
                           default: Lock
@@ -1542,6 +1675,12 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     ttlJitterPercent:
@@ -1592,6 +1731,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                         maxAttempts:
@@ -1786,6 +1932,12 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('100ms')
                     maxWait:
@@ -1797,6 +1949,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     minReplicasAcked:
                       default: 0
@@ -1850,6 +2008,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                         max:
@@ -1862,6 +2027,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) > duration('0s')
                       type: object
@@ -1919,6 +2091,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     maxAttempts:
                       default: 3
@@ -1937,6 +2115,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 1s, such as 30s or 5m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('1s')
                     workers:

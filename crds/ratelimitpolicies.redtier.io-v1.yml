@@ -394,6 +394,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 3s, such as 15s or 1m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('3s')
                     overrides:
@@ -496,6 +502,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                       required:
@@ -1652,6 +1665,12 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 3s, such as 15s or 1m
+                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                          are not a unit; use %dh''.format([int(self.replace(''d'',
+                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                           >= duration('3s')
                     overrides:
@@ -1807,6 +1826,13 @@ spec:
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
                               duration(self) >= duration('100ms')
                       required:

@@ -117,7 +117,14 @@ spec:
               auth:
                 default: {}
                 properties:
+                  allowRestore:
+                    type: boolean
                   bindingUser:
+                    enum:
+                    - Administrator
+                    - Client
+                    type: string
+                  defaultUser:
                     enum:
                     - Administrator
                     - Client
@@ -152,6 +159,13 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration from 1h to 8760h (a year), such
                             as 720h
+                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                            are not a unit; use %dh''.format([int(self.replace(''d'',
+                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
+                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            % 3600 != 0 ? ''a number has at most five digits; use
+                            %ds''.format([duration(self).getSeconds()]) : ''a number
+                            has at most five digits; use %dh''.format([duration(self).getHours()])'
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             >= duration('1h') && duration(self) <= duration('8760h')
                       overlap:
@@ -162,6 +176,13 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration from 5m (the time for all pods to
                             receive the new password) to 720h, such as 1h
+                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                            are not a unit; use %dh''.format([int(self.replace(''d'',
+                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
+                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            % 3600 != 0 ? ''a number has at most five digits; use
+                            %ds''.format([duration(self).getSeconds()]) : ''a number
+                            has at most five digits; use %dh''.format([duration(self).getHours()])'
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             >= duration('5m') && duration(self) <= duration('720h')
                     type: object
@@ -169,8 +190,9 @@ spec:
                     - fieldPath: .every
                       message: 'every must be longer than overlap; set for example
                         every: 720h and overlap: 1h'
-                      rule: '!has(self.every) || !has(self.overlap) || duration(self.every)
-                        > duration(self.overlap)'
+                      rule: '!has(self.every) || !has(self.overlap) || !self.every.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
+                        || !self.overlap.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
+                        || duration(self.every) > duration(self.overlap)'
                   users:
                     items:
                       properties:
@@ -279,6 +301,10 @@ spec:
                   message: 'bindingUser has no effect with enabled: false; remove
                     it, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !has(self.bindingUser)'
+                - message: 'defaultUser and allowRestore have no effect with enabled:
+                    false; remove them, or set enabled: true'
+                  rule: '!has(self.enabled) || self.enabled || !(has(self.defaultUser)
+                    || has(self.allowRestore))'
               autoscaling:
                 properties:
                   cpuPercent:
@@ -320,6 +346,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 300s
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('10s') && duration(self) <= duration('24h')
                   scaleOutCooldown:
@@ -329,6 +361,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 60s
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('10s') && duration(self) <= duration('24h')
                 type: object
@@ -512,6 +550,13 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
+                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                            are not a unit; use %dh''.format([int(self.replace(''d'',
+                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
+                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            % 3600 != 0 ? ''a number has at most five digits; use
+                            %ds''.format([duration(self).getSeconds()]) : ''a number
+                            has at most five digits; use %dh''.format([duration(self).getHours()])'
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             > duration('0s')
                     type: object
@@ -593,6 +638,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 168h (a week), such as 2h
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                 required:
@@ -600,6 +651,8 @@ spec:
                 type: object
               cluster:
                 properties:
+                  announceHostnames:
+                    type: boolean
                   nodeTimeout:
                     default: 5s
                     maxLength: 28
@@ -608,6 +661,12 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 5m, such as 5s or 15s; with
                         a shorter timeout, a brief network interruption causes a failover
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('5m')
                   requireFullCoverage:
@@ -711,15 +770,32 @@ spec:
                     d in self)'
                 - message: one of these directives is managed by the operator; remove
                     it from config
-                  messageExpression: (['bind', 'bind-source-addr', 'port', 'unixsocket',
-                    'unixsocketperm', 'protected-mode', 'daemonize', 'supervised',
-                    'pidfile', 'logfile', 'syslog-enabled', 'replicaof', 'slaveof',
-                    'replica-priority', 'replica-read-only', 'sentinel', 'set-proc-title',
-                    'proc-title-template'].filter(d, d in self) + self.filter(d, d.matches('^(tls-|cluster-|replica-announce|slave-announce)')
-                    && !(d in ['tls-protocols', 'tls-ciphers', 'tls-ciphersuites'])
-                    && !(d in ['tls-prefer-server-ciphers', 'tls-session-caching',
-                    'tls-session-cache-size', 'tls-session-cache-timeout'])))[0] +
-                    ' is managed by the operator; remove it from config'
+                  messageExpression: '''cluster-enabled'' in self ? ''cluster-enabled
+                    is set by spec.mode; remove it from config'' : ''cluster-node-timeout''
+                    in self ? ''use spec.cluster.nodeTimeout instead of cluster-node-timeout''
+                    : ''cluster-require-full-coverage'' in self ? ''use spec.cluster.requireFullCoverage
+                    instead of cluster-require-full-coverage'' : [''cluster-announce-hostname'',
+                    ''cluster-preferred-endpoint-type''].exists(d, d in self) ? [''cluster-announce-hostname'',
+                    ''cluster-preferred-endpoint-type''].filter(d, d in self)[0] +
+                    '' is set by spec.cluster.announceHostnames; remove it from config''
+                    : [''cluster-announce-ip'', ''cluster-announce-port'', ''cluster-announce-tls-port'',
+                    ''cluster-announce-bus-port''].exists(d, d in self) ? [''cluster-announce-ip'',
+                    ''cluster-announce-port'', ''cluster-announce-tls-port'', ''cluster-announce-bus-port''].filter(d,
+                    d in self)[0] + '' is managed by the operator; remove it from
+                    config, and use spec.externalAccess for clients outside Kubernetes''
+                    : ([''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
+                    ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
+                    ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
+                    ''replica-priority'', ''replica-read-only'', ''sentinel'', ''set-proc-title'',
+                    ''proc-title-template''].filter(d, d in self) + self.filter(d,
+                    d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
+                    && !(d in [''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''])
+                    && !(d in [''tls-prefer-server-ciphers'', ''tls-session-caching'',
+                    ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
+                    !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
+                    ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
+                    ''cluster-slot-migration-log-max-len''])))[0] + '' is managed
+                    by the operator; remove it from config'''
                   rule: '![''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
                     ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
                     ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
@@ -728,7 +804,10 @@ spec:
                     d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
                     && !(d in [''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''])
                     && !(d in [''tls-prefer-server-ciphers'', ''tls-session-caching'',
-                    ''tls-session-cache-size'', ''tls-session-cache-timeout'']))'
+                    ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
+                    !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
+                    ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
+                    ''cluster-slot-migration-log-max-len'']))'
                 - message: one of these directives is not allowed, because it could
                     run code or bypass security controls; remove it from config
                   messageExpression: '[''include'', ''loadmodule'', ''rename-command'',
@@ -1010,6 +1089,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 168h (a week), such as 2h
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                   start:
@@ -1635,6 +1720,12 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
                         ms milliseconds)
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('100ms') && duration(self) <= duration('5m')
                   failoverTimeout:
@@ -1644,6 +1735,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 1h, such as 10s
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
                   fenceIsolatedPrimary:
@@ -1653,6 +1750,13 @@ spec:
                     maximum: 16.0
                     minimum: 1.0
                     type: integer
+                  primaryName:
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: use letters, digits and . _ -, starting with a letter
+                        or digit, such as mymaster
+                      rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
                   quorum:
                     default: 2
                     maximum: 9.0
@@ -2196,6 +2300,23 @@ spec:
               rule: '(has(self.auth) && has(self.auth.enabled) ? self.auth.enabled
                 : true) == (has(oldSelf.auth) && has(oldSelf.auth.enabled) ? oldSelf.auth.enabled
                 : true)'
+            - fieldPath: .sentinel.primaryName
+              message: sentinel.primaryName is immutable, because clients and sentinels
+                would lose the primary; set it only on a new RedisCluster
+              rule: '(has(self.sentinel) && has(self.sentinel.primaryName) ? self.sentinel.primaryName
+                : '''') == (has(oldSelf.sentinel) && has(oldSelf.sentinel.primaryName)
+                ? oldSelf.sentinel.primaryName : '''')'
+            - fieldPath: .auth.defaultUser
+              message: auth.defaultUser is immutable; create a new RedisCluster with
+                the value you want and migrate the data
+              rule: (has(self.auth) && has(self.auth.defaultUser) && self.auth.defaultUser
+                == 'Client') == (has(oldSelf.auth) && has(oldSelf.auth.defaultUser)
+                && oldSelf.auth.defaultUser == 'Client')
+            - fieldPath: .cluster.announceHostnames
+              message: the gateway of externalAccess translates only pod addresses,
+                not host names; remove cluster.announceHostnames or externalAccess
+              rule: '!has(self.externalAccess) || !has(self.cluster) || !has(self.cluster.announceHostnames)
+                || !self.cluster.announceHostnames'
             - fieldPath: .externalAccess
               message: externalAccess exposes Redis to other networks and requires
                 a password; remove externalAccess, or create a RedisCluster with auth
@@ -2770,13 +2891,29 @@ spec:
                 description: 'Authentication settings. Default: enabled, with a generated
                   password.'
                 properties:
+                  allowRestore:
+                    description: 'Whether the user for apps may run RESTORE, which
+                      Spring Session and Redisson need to rename keys in Cluster mode.
+                      A crafted payload can crash or take over the server. Default:
+                      false.'
+                    type: boolean
                   bindingUser:
                     description: 'The user whose credentials are in the Secret <name>-binding.
                       Client: a user for apps that can access all data but cannot
-                      reconfigure the server. Administrator: the default user, with
-                      all permissions. Default: Client for new RedisClusters. A RedisCluster
-                      created before this field existed keeps Administrator and reports
-                      that in its status.'
+                      reconfigure the server. Administrator: the user with all permissions.
+                      Default: Client for new RedisClusters. A RedisCluster created
+                      before this field existed keeps Administrator and reports that
+                      in its status.'
+                    enum:
+                    - Administrator
+                    - Client
+                    type: string
+                  defaultUser:
+                    description: 'The permissions of the user default, as which clients
+                      without a username log in. Client: those of the user for apps;
+                      default then accepts the passwords of passwordSecretRef and
+                      of the Secret <name>-binding, and administrators use redtier-admin
+                      from the Secret <name>-auth. Immutable. Default: Administrator.'
                     enum:
                     - Administrator
                     - Client
@@ -2824,6 +2961,13 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration from 1h to 8760h (a year), such
                             as 720h
+                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                            are not a unit; use %dh''.format([int(self.replace(''d'',
+                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
+                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            % 3600 != 0 ? ''a number has at most five digits; use
+                            %ds''.format([duration(self).getSeconds()]) : ''a number
+                            has at most five digits; use %dh''.format([duration(self).getHours()])'
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             >= duration('1h') && duration(self) <= duration('8760h')
                       overlap:
@@ -2836,6 +2980,13 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration from 5m (the time for all pods to
                             receive the new password) to 720h, such as 1h
+                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                            are not a unit; use %dh''.format([int(self.replace(''d'',
+                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
+                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            % 3600 != 0 ? ''a number has at most five digits; use
+                            %ds''.format([duration(self).getSeconds()]) : ''a number
+                            has at most five digits; use %dh''.format([duration(self).getHours()])'
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             >= duration('5m') && duration(self) <= duration('720h')
                     type: object
@@ -2843,8 +2994,9 @@ spec:
                     - fieldPath: .every
                       message: 'every must be longer than overlap; set for example
                         every: 720h and overlap: 1h'
-                      rule: '!has(self.every) || !has(self.overlap) || duration(self.every)
-                        > duration(self.overlap)'
+                      rule: '!has(self.every) || !has(self.overlap) || !self.every.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
+                        || !self.overlap.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
+                        || duration(self.every) > duration(self.overlap)'
                   users:
                     description: 'ACL users in addition to the default user, each
                       with its name and permissions. A change reaches every Redis
@@ -2973,6 +3125,10 @@ spec:
                   message: 'bindingUser has no effect with enabled: false; remove
                     it, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !has(self.bindingUser)'
+                - message: 'defaultUser and allowRestore have no effect with enabled:
+                    false; remove them, or set enabled: true'
+                  rule: '!has(self.enabled) || self.enabled || !(has(self.defaultUser)
+                    || has(self.allowRestore))'
               autoscaling:
                 description: 'Scales the number of shards or replicas based on memory
                   usage, CPU usage and operations per second. Default: no autoscaling.'
@@ -3036,6 +3192,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 300s
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('10s') && duration(self) <= duration('24h')
                   scaleOutCooldown:
@@ -3047,6 +3209,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 60s
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('10s') && duration(self) <= duration('24h')
                 type: object
@@ -3283,6 +3451,13 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
+                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                            are not a unit; use %dh''.format([int(self.replace(''d'',
+                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
+                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            % 3600 != 0 ? ''a number has at most five digits; use
+                            %ds''.format([duration(self).getSeconds()]) : ''a number
+                            has at most five digits; use %dh''.format([duration(self).getHours()])'
                           rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                             > duration('0s')
                     type: object
@@ -3387,6 +3562,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 168h (a week), such as 2h
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                 required:
@@ -3396,6 +3577,11 @@ spec:
                 description: 'Redis Cluster settings, for Cluster mode. Default: the
                   defaults of the nested fields.'
                 properties:
+                  announceHostnames:
+                    description: 'Whether Redis nodes tell clients their stable DNS
+                      names instead of their pod addresses. Changing it restarts no
+                      pod. Not allowed with externalAccess. Default: false.'
+                    type: boolean
                   nodeTimeout:
                     default: 5s
                     description: 'Time without a response after which the other Redis
@@ -3407,6 +3593,12 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 5m, such as 5s or 15s; with
                         a shorter timeout, a brief network interruption causes a failover
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('5m')
                   requireFullCoverage:
@@ -3522,15 +3714,32 @@ spec:
                     d in self)'
                 - message: one of these directives is managed by the operator; remove
                     it from config
-                  messageExpression: (['bind', 'bind-source-addr', 'port', 'unixsocket',
-                    'unixsocketperm', 'protected-mode', 'daemonize', 'supervised',
-                    'pidfile', 'logfile', 'syslog-enabled', 'replicaof', 'slaveof',
-                    'replica-priority', 'replica-read-only', 'sentinel', 'set-proc-title',
-                    'proc-title-template'].filter(d, d in self) + self.filter(d, d.matches('^(tls-|cluster-|replica-announce|slave-announce)')
-                    && !(d in ['tls-protocols', 'tls-ciphers', 'tls-ciphersuites'])
-                    && !(d in ['tls-prefer-server-ciphers', 'tls-session-caching',
-                    'tls-session-cache-size', 'tls-session-cache-timeout'])))[0] +
-                    ' is managed by the operator; remove it from config'
+                  messageExpression: '''cluster-enabled'' in self ? ''cluster-enabled
+                    is set by spec.mode; remove it from config'' : ''cluster-node-timeout''
+                    in self ? ''use spec.cluster.nodeTimeout instead of cluster-node-timeout''
+                    : ''cluster-require-full-coverage'' in self ? ''use spec.cluster.requireFullCoverage
+                    instead of cluster-require-full-coverage'' : [''cluster-announce-hostname'',
+                    ''cluster-preferred-endpoint-type''].exists(d, d in self) ? [''cluster-announce-hostname'',
+                    ''cluster-preferred-endpoint-type''].filter(d, d in self)[0] +
+                    '' is set by spec.cluster.announceHostnames; remove it from config''
+                    : [''cluster-announce-ip'', ''cluster-announce-port'', ''cluster-announce-tls-port'',
+                    ''cluster-announce-bus-port''].exists(d, d in self) ? [''cluster-announce-ip'',
+                    ''cluster-announce-port'', ''cluster-announce-tls-port'', ''cluster-announce-bus-port''].filter(d,
+                    d in self)[0] + '' is managed by the operator; remove it from
+                    config, and use spec.externalAccess for clients outside Kubernetes''
+                    : ([''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
+                    ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
+                    ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
+                    ''replica-priority'', ''replica-read-only'', ''sentinel'', ''set-proc-title'',
+                    ''proc-title-template''].filter(d, d in self) + self.filter(d,
+                    d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
+                    && !(d in [''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''])
+                    && !(d in [''tls-prefer-server-ciphers'', ''tls-session-caching'',
+                    ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
+                    !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
+                    ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
+                    ''cluster-slot-migration-log-max-len''])))[0] + '' is managed
+                    by the operator; remove it from config'''
                   rule: '![''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
                     ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
                     ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
@@ -3539,7 +3748,10 @@ spec:
                     d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
                     && !(d in [''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''])
                     && !(d in [''tls-prefer-server-ciphers'', ''tls-session-caching'',
-                    ''tls-session-cache-size'', ''tls-session-cache-timeout'']))'
+                    ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
+                    !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
+                    ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
+                    ''cluster-slot-migration-log-max-len'']))'
                 - message: one of these directives is not allowed, because it could
                     run code or bypass security controls; remove it from config
                   messageExpression: '[''include'', ''loadmodule'', ''rename-command'',
@@ -3898,6 +4110,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 168h (a week), such as 2h
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1m') && duration(self) <= duration('168h')
                   start:
@@ -4741,6 +4959,12 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
                         ms milliseconds)
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('100ms') && duration(self) <= duration('5m')
                   failoverTimeout:
@@ -4752,6 +4976,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 1h, such as 10s
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
                   fenceIsolatedPrimary:
@@ -4770,6 +5000,15 @@ spec:
                     maximum: 16.0
                     minimum: 1.0
                     type: integer
+                  primaryName:
+                    description: 'The name under which the sentinels monitor the primary,
+                      such as mymaster. Immutable. Default: the name of the RedisCluster.'
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: use letters, digits and . _ -, starting with a letter
+                        or digit, such as mymaster
+                      rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
                   quorum:
                     default: 2
                     description: 'Number of sentinels that must agree that the primary
@@ -5466,6 +5705,23 @@ spec:
               rule: '(has(self.auth) && has(self.auth.enabled) ? self.auth.enabled
                 : true) == (has(oldSelf.auth) && has(oldSelf.auth.enabled) ? oldSelf.auth.enabled
                 : true)'
+            - fieldPath: .sentinel.primaryName
+              message: sentinel.primaryName is immutable, because clients and sentinels
+                would lose the primary; set it only on a new RedisCluster
+              rule: '(has(self.sentinel) && has(self.sentinel.primaryName) ? self.sentinel.primaryName
+                : '''') == (has(oldSelf.sentinel) && has(oldSelf.sentinel.primaryName)
+                ? oldSelf.sentinel.primaryName : '''')'
+            - fieldPath: .auth.defaultUser
+              message: auth.defaultUser is immutable; create a new RedisCluster with
+                the value you want and migrate the data
+              rule: (has(self.auth) && has(self.auth.defaultUser) && self.auth.defaultUser
+                == 'Client') == (has(oldSelf.auth) && has(oldSelf.auth.defaultUser)
+                && oldSelf.auth.defaultUser == 'Client')
+            - fieldPath: .cluster.announceHostnames
+              message: the gateway of externalAccess translates only pod addresses,
+                not host names; remove cluster.announceHostnames or externalAccess
+              rule: '!has(self.externalAccess) || !has(self.cluster) || !has(self.cluster.announceHostnames)
+                || !self.cluster.announceHostnames'
             - fieldPath: .externalAccess
               message: externalAccess exposes Redis to other networks and requires
                 a password; remove externalAccess, or create a RedisCluster with auth
