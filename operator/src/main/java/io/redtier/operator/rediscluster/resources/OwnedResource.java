@@ -47,6 +47,12 @@ public abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernete
     }
 
     @Override
+    public R update(R actual, R desired, RedisCluster cluster, Context<RedisCluster> context) {
+        return OwnedUpdate.apply(
+                actual, desired, context.getClient(), current -> super.update(current, desired, cluster, context));
+    }
+
+    @Override
     protected ResourceID targetSecondaryResourceID(RedisCluster cluster, Context<RedisCluster> context) {
         return new ResourceID(objectName.apply(cluster), cluster.getMetadata().getNamespace());
     }
