@@ -15,13 +15,20 @@ class WithJedis {
     }
 
     public static void main(String[] args) throws Exception {
+        try (UnifiedJedis client = connect(args[0])) {
+            client.set("greeting", "hello from Jedis");
+            System.out.println(client.get("greeting"));
+        }
+    }
+
+    static UnifiedJedis connect(String way) throws Exception {
         HostAndPort address = HostAndPort.from(binding("host") + ":" + binding("port"));
         JedisClientConfig config = DefaultJedisClientConfig.builder()
                 .user(binding("username")).password(binding("password"))
                 .sslOptions(SslOptions.builder().truststore(trusted("/binding/ca.crt"), PASSWORD).build())
                 .build();
 
-        UnifiedJedis client = switch (args[0]) {
+        return switch (way) {
             case "service" -> RedisClient.builder().hostAndPort(address).clientConfig(config).build();
             case "sentinels" -> RedisSentinelClient.builder()
                     .sentinels(Set.of(HostAndPort.from(binding("sentinel-host") + ":" + binding("sentinel-port"))))
@@ -29,10 +36,6 @@ class WithJedis {
                     .sentinelClientConfig(config).clientConfig(config).build();
             default -> RedisClusterClient.builder().nodes(Set.of(address)).clientConfig(config).build();
         };
-
-        client.set("greeting", "hello from Jedis");
-        System.out.println(client.get("greeting"));
-        client.close();
     }
 
     /** A trust store with certificates in PEM, which Java can't read as one. */

@@ -8,10 +8,11 @@ const address = { host: binding("host"), port: Number(binding("port")) };
 const options = { username: binding("username"), password: binding("password"), tls: { ca: binding("ca.crt") } };
 
 const connect = {
-  service: () => new Redis({ ...address, ...options }),
+  service: (more) => new Redis({ ...address, ...options, ...more }),
 
-  sentinels: () => new Redis({
+  sentinels: (more) => new Redis({
     ...options,
+    ...more,
     sentinels: [{ host: binding("sentinel-host"), port: Number(binding("sentinel-port")) }],
     name: binding("primary-name"),
     sentinelUsername: binding("sentinel-username"),
@@ -20,8 +21,9 @@ const connect = {
     sentinelTLS: options.tls,
   }),
 
-  cluster: () => new Cluster([address], {
-    redisOptions: options,
+  cluster: (more) => new Cluster([address], {
+    redisOptions: { ...options, ...more },
+    slotsRefreshInterval: 5000,
     dnsLookup: (host, done) => done(null, host), // the certificate has the name of the Service, not its address
   }),
 };
@@ -32,4 +34,5 @@ async function main() {
   console.log(await client.get("greeting"));
   await client.quit();
 }
-main();
+if (require.main === module) main();
+module.exports = { connect, address, options };

@@ -23,12 +23,18 @@ const create = {
   cluster: () => createCluster({ rootNodes: [{ url: binding("uri") }], defaults: options }),
 };
 
-async function main() {
-  const client = create[process.argv[2]]();
+async function connect(way) {
+  const client = create[way]();
   client.on("error", (error) => console.error(error.message)); // without a listener an error ends the process
   await client.connect();
+  return client;
+}
+
+async function main() {
+  const client = await connect(process.argv[2]);
   await client.set("greeting", "hello from node-redis");
   console.log(await client.get("greeting"));
   await client.close();
 }
-main();
+if (require.main === module) main();
+module.exports = { connect };

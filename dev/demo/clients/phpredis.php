@@ -15,6 +15,8 @@ $connect = [
     'cluster' => fn () => new RedisCluster(null, [$binding('host') . ':' . $binding('port')], 2, 2, false, $login, $tls),
 ];
 
-$client = $connect[$argv[1]]();
-$client->set('greeting', 'hello from phpredis');
-echo $client->get('greeting'), "\n";
+if (get_included_files()[0] === __FILE__) {
+    $client = $connect[$argv[1]]();
+    $client->set('greeting', 'hello from phpredis');
+    echo $client->get('greeting'), "\n";
+}

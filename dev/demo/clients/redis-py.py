@@ -21,9 +21,12 @@ def sentinels():
 
 
 def cluster():
-    return RedisCluster(host=binding["host"], port=int(binding["port"]), **login, **tls)
+    return RedisCluster(host=binding["host"], port=int(binding["port"]), dynamic_startup_nodes=False, **login, **tls)
 
 
-client = {"service": service, "sentinels": sentinels, "cluster": cluster}[sys.argv[1]]()
-client.set("greeting", "hello from redis-py")
-print(client.get("greeting").decode())
+connect = {"service": service, "sentinels": sentinels, "cluster": cluster}
+
+if __name__ == "__main__":
+    client = connect[sys.argv[1]]()
+    client.set("greeting", "hello from redis-py")
+    print(client.get("greeting").decode())

@@ -1,0 +1,24 @@
+<?php // php phpredis.php WAY KIND; see run.sh.
+require '/app/phpredis.php';
+[, $way, $kind] = $argv;
+error_reporting(E_ERROR);
+
+for ($client = $finished = $problem = null;; usleep(500000)) {
+    $round = trim(file_get_contents('/tmp/round'));
+    if ($kind === 'idle' && $round === $finished) {
+        continue;
+    }
+    try {
+        $client ??= $connect[$way]();
+        foreach (range('a', 'l') as $key) {
+            $client->set($key, $round) or throw new RuntimeException('SET was rejected');
+        }
+        echo $round === $finished ? '' : "wrote $round|phpredis|$way|$kind\n";
+        $finished = $round;
+    } catch (Exception $e) {
+        $client = null;
+        $line = "failed $round|phpredis|$way|$kind {$e->getMessage()}\n";
+        echo $line === $problem ? '' : $line;
+        $problem = $line;
+    }
+}
