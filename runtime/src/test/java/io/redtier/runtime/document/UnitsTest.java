@@ -26,6 +26,18 @@ class UnitsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"30d, PT720H", "180000ms, PT3M", "1d12h, PT36H", "604800s, PT168H"})
+    void extendedDurationsHaveDaysAndLongNumbers(String text, Duration duration) {
+        assertThat(Durations.parseExtended(text)).isEqualTo(duration);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "30", "1.5d", "999999999999d", "9999999999999ms"})
+    void rejectsMalformedAndExcessiveExtendedDurations(String text) {
+        assertThatThrownBy(() -> Durations.parseExtended(text)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "1", "1d", "1.5h", "-1s", "100000s", "1s1s1s1s1s", "1 s", "s", "1H"})
     void whatIsNoDuration(String text) {
         assertThatThrownBy(() -> Durations.parse(text))

@@ -79,6 +79,7 @@ class ClientUserIT {
                             "flushdb",
                             "info",
                             "keys",
+                            "module|list",
                             "role",
                             "slowlog|get",
                             "slowlog|len",

@@ -1,5 +1,11 @@
 package io.redtier.operator.rediscluster.tls;
 
+import java.util.Optional;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.ClusterModeSpec;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -52,5 +58,27 @@ class GivenCertificateTest {
         assertThat(problem(GOOD, CertificateIssuer.authority("stranger", NOW), NOW))
                 .isEqualTo(
                         "tls.crt is not signed by ca.crt; add the intermediate certificates to tls.crt, or use the correct ca.crt");
+    }
+
+    @Test
+    void announcedHostNamesMustBeInTheCertificate() {
+        RedisCluster cluster = Specs.sharded();
+        cluster.getSpec().setCluster(new ClusterModeSpec());
+        cluster.getSpec().getCluster().setAnnounceHostnames(true);
+
+        assertThat(problemOfSecret(cluster, "shop.shop.svc"))
+                .endsWith("add the name *.shop-nodes.shop.svc, or remove spec.cluster.announceHostnames");
+        assertThat(problemOfSecret(cluster, "shop.shop.svc", "*.shop-nodes.shop.svc")).isEmpty();
+    }
+
+    private static String problemOfSecret(RedisCluster cluster, String... names) {
+        KeyedCertificate certificate = issue(AUTHORITY, names);
+        Secret secret = new SecretBuilder()
+                .withNewMetadata()
+                .addToLabels("redtier.io/use", "allowed")
+                .endMetadata()
+                .withData(new TlsFiles(AUTHORITY.certificate(), certificate, certificate, Optional.empty(), Optional.empty()).nodeData())
+                .build();
+        return CertificateSecret.problem(cluster, "given", secret, Optional.empty(), NOW).orElse("");
     }
 }

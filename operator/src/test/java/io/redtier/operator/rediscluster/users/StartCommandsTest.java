@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.users;
 
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.crds.rediscluster.RedisCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -42,5 +44,31 @@ class StartCommandsTest {
                 .endContainerStatus()
                 .endStatus()
                 .build();
+    }
+
+    @Test
+    void noticesThatTheServerOrItsModulesAreAboutToChange() {
+        RedisCluster cluster = Specs.standalone();
+        cluster.getSpec().setImage(null);
+        cluster.getSpec().setVersion("8.8");
+        List<Pod> pods = List.of(new PodBuilder()
+                .withNewMetadata()
+                .addToLabels("redtier.io/component", "redis")
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName("redis")
+                .withImage("docker.io/library/redis:8.8")
+                .endContainer()
+                .endSpec()
+                .build());
+        assertThat(StartCommands.isServerChanging(cluster, pods)).isFalse();
+
+        cluster.getSpec().setModules(List.of());
+        assertThat(StartCommands.isServerChanging(cluster, pods)).isTrue();
+
+        cluster.getSpec().setModules(null);
+        cluster.getSpec().setVersion("8.0");
+        assertThat(StartCommands.isServerChanging(cluster, pods)).isTrue();
     }
 }
