@@ -53,7 +53,7 @@ fail_over() {
   seen "$(primaries "$1") replaced $CRASHED ($TOOK_MS ms)"
 }
 
-# start_client [NODE]
+# start_client [NODE [IMAGE]]
 start_client() {
   k apply -f - >/dev/null <<YAML
 apiVersion: v1
@@ -66,7 +66,7 @@ spec:
   securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
   containers:
     - name: client
-      image: docker.io/library/redis:8.0
+      image: ${2:-docker.io/library/redis:8.0}
       command: [sleep, infinity]
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 YAML

@@ -34,8 +34,8 @@ test_on_kubernetes() {
   rm -rf "$SUITE" && mkdir -p "$SUITE"
   export KUBECACHEDIR=$SUITE/cache HELM_CACHE_HOME=$SUITE/helm HELM_CONFIG_HOME=$SUITE/helm HELM_DATA_HOME=$SUITE/helm
   "use_${PROVIDER}_cluster"
-  for name in "${names[@]}"; do
-    [[ "$name" != upgrade-from-* ]] || "load_release_into_$PROVIDER" "${name#upgrade-from-}"
+  for name in $(cd "$CASES" && sed -n 's/^use_release //p' "${names[@]}" | sort -u); do
+    "load_release_into_$PROVIDER" "$name"
   done
   start_audit
 
