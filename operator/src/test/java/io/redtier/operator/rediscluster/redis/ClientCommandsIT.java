@@ -91,7 +91,7 @@ class ClientCommandsIT {
         try (Jedis operator = start(REDIS)) {
             Map<String, Integer> commands = commands(operator);
             assertThat(commands).hasSizeGreaterThan(300);
-            applyUsers(List.of(pods.ref(REDIS)), List.of());
+            applyUsers(pods.refs(false), List.of());
 
             assertThat(commands.keySet().stream()
                             .filter(command -> !mayRun(operator, command, commands.get(command)))
@@ -112,7 +112,7 @@ class ClientCommandsIT {
         try (Jedis operator = start(SENTINEL)) {
             assertThat(names).allSatisfy((name, words) -> assertThat(mayRun(operator, name, words)).as(name).isTrue());
 
-            applyUsers(List.of(), List.of(pods.ref(SENTINEL)));
+            applyUsers(List.of(), pods.refs(true));
 
             assertThat(names).allSatisfy((name, words) -> assertThat(mayRun(operator, name, words)).as(name).isTrue());
             assertThat(mayRun(operator, "sentinel|is-primary-down-by-addr", 6)).isFalse();
@@ -121,7 +121,7 @@ class ClientCommandsIT {
 
     @Test
     void allowsSearchIndexes() throws IOException {
-        Assumptions.assumeTrue(Files.exists(ServerLine.searchModule()), "no RediSearch here");
+        Assumptions.assumeTrue(Files.exists(ServerLine.searchModule()), "no module here");
         pods = new LocalPods(directory, cluster);
         Path modules = Files.createDirectory(directory.resolve("modules"));
         assertThat(Files.copy(ServerLine.searchModule(), modules.resolve("redisearch.so")).toFile().setExecutable(true)).isTrue();
@@ -129,7 +129,7 @@ class ClientCommandsIT {
         try (Jedis operator = start(REDIS);
                 Jedis client = new Jedis(pods.ip(REDIS), 6379, 20_000)) {
             operator.replicaofNoOne();
-            applyUsers(List.of(pods.ref(REDIS)), List.of());
+            applyUsers(pods.refs(false), List.of());
             client.auth(ClientUser.NAME, UserPlans.CLIENT_PASSWORD);
 
             send(client, "FT.CREATE books SCHEMA title TEXT");
