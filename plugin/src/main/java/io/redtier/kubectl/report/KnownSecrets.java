@@ -19,6 +19,7 @@ final class KnownSecrets {
             "provider",
             "host",
             "port",
+            "nodes",
             "mode",
             "tls",
             "username",

@@ -59,7 +59,7 @@ class ClientCommandsIT {
             "is a diagnostic for administrators",
             "commandlog hotkeys lastsave latency memory|doctor memory|malloc-stats pfdebug pfselftest",
             "only prints help",
-            "memory|help object|help slowlog|help xgroup|help xinfo|help");
+            "memory|help object|help pubsub|help slowlog|help xgroup|help xinfo|help");
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final NodeUsers users = new NodeUsers(connections);
@@ -136,7 +136,7 @@ class ClientCommandsIT {
             send(client, "FT.ADD books first 1 FIELDS title redis");
 
             assertThat(((List<?>) send(client, "FT.SEARCH books redis")).get(0)).isEqualTo(1L);
-            assertThat(mayRun(operator, "ft.config", 3)).isFalse();
+            assertThat(mayRun(operator, "ft.debug", 3)).isFalse();
         }
     }
 
