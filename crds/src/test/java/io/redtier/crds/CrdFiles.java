@@ -129,13 +129,10 @@ final class CrdFiles {
             definition.getSpec().getVersions().forEach(version -> version.getAdditionalPrinterColumns()
                     .sort(Comparator.comparingInt(
                             (CustomResourceColumnDefinition c) -> declared.indexOf(c.getName()))));
-            definition
-                    .getSpec()
-                    .getVersions()
-                    .forEach(version -> {
-                        QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema());
-                        DurationHints.addTo(version.getSchema().getOpenAPIV3Schema());
-                    });
+            definition.getSpec().getVersions().forEach(version -> {
+                QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema());
+                DurationHints.addTo(version.getSchema().getOpenAPIV3Schema());
+            });
             return definition;
         }
     }

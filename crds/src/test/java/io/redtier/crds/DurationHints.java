@@ -22,7 +22,8 @@ final class DurationHints {
         if (schema.getProperties() != null) {
             schema.getProperties().values().forEach(DurationHints::addTo);
         }
-        if (schema.getAdditionalProperties() != null && schema.getAdditionalProperties().getSchema() != null) {
+        if (schema.getAdditionalProperties() != null
+                && schema.getAdditionalProperties().getSchema() != null) {
             addTo(schema.getAdditionalProperties().getSchema());
         }
         if (schema.getItems() != null && schema.getItems().getSchema() != null) {

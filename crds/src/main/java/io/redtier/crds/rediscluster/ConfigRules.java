@@ -65,18 +65,20 @@ public final class ConfigRules {
     static final String TLS = "!" + TLS_LIST + NONE;
     static final String TLS_MESSAGE = "tls-protocols, tls-ciphers and tls-ciphersuites are set by spec.tls.minVersion"
             + " and spec.tls.cipherSuites; use these fields, and remove the directive from config";
-    private static final String IN_FAMILY =
-            "d.matches('" + FAMILIES + "') && !(d in " + TLS_LIST + ") && !(d in " + TLS_TUNING_LIST + ") && !(d in " + CLUSTER_TUNING_LIST + ")";
+    private static final String IN_FAMILY = "d.matches('" + FAMILIES + "') && !(d in " + TLS_LIST + ") && !(d in "
+            + TLS_TUNING_LIST + ") && !(d in " + CLUSTER_TUNING_LIST + ")";
     static final String OWNED = "!" + OWNED_LIST + NONE + " && !self.exists(d, " + IN_FAMILY + ")";
-    static final String OWNED_MESSAGE = "'cluster-enabled' in self ? 'cluster-enabled is set by spec.mode; remove it from config' :"
-            + " 'cluster-node-timeout' in self ? 'use spec.cluster.nodeTimeout instead of cluster-node-timeout' :"
-            + " 'cluster-require-full-coverage' in self ?"
-            + " 'use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage' : "
-            + HOSTNAME_LIST + NONE + " ? " + HOSTNAME_LIST + FIRST + "' is set by spec.cluster.announceHostnames; remove it from config' : "
-            + ADDRESS_LIST + NONE + " ? " + ADDRESS_LIST + FIRST
-            + "' is managed by the operator; remove it from config, and use spec.externalAccess for clients outside Kubernetes' : ("
-            + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY
-            + "))[0] + ' is managed by the operator; remove it from config'";
+    static final String OWNED_MESSAGE =
+            "'cluster-enabled' in self ? 'cluster-enabled is set by spec.mode; remove it from config' :"
+                    + " 'cluster-node-timeout' in self ? 'use spec.cluster.nodeTimeout instead of cluster-node-timeout' :"
+                    + " 'cluster-require-full-coverage' in self ?"
+                    + " 'use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage' : "
+                    + HOSTNAME_LIST + NONE + " ? " + HOSTNAME_LIST + FIRST
+                    + "' is set by spec.cluster.announceHostnames; remove it from config' : "
+                    + ADDRESS_LIST + NONE + " ? " + ADDRESS_LIST + FIRST
+                    + "' is managed by the operator; remove it from config, and use spec.externalAccess for clients outside Kubernetes' : ("
+                    + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY
+                    + "))[0] + ' is managed by the operator; remove it from config'";
     static final String DANGEROUS = "!" + DANGEROUS_LIST + NONE;
     static final String DANGEROUS_MESSAGE = DANGEROUS_LIST + FIRST
             + "' is not allowed, because it could run code or bypass security controls; remove it from config'";

@@ -95,7 +95,8 @@ import lombok.Data;
 @ValidationRule(
         value = "(has(self.auth) && has(self.auth.defaultUser) && self.auth.defaultUser == 'Client') =="
                 + " (has(oldSelf.auth) && has(oldSelf.auth.defaultUser) && oldSelf.auth.defaultUser == 'Client')",
-        message = "auth.defaultUser is immutable; create a new RedisCluster with the value you want and migrate the data",
+        message =
+                "auth.defaultUser is immutable; create a new RedisCluster with the value you want and migrate the data",
         fieldPath = ".auth.defaultUser")
 @ValidationRule(
         value = "!has(self.externalAccess) || !has(self.cluster) || !has(self.cluster.announceHostnames) ||"

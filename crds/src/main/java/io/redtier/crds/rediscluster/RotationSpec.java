@@ -12,7 +12,9 @@ import lombok.Data;
 /** When the passwords that the operator makes are replaced. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "!has(self.every) || !has(self.overlap) || !self.every.matches('" + Durations.PATTERN + "') || !self.overlap.matches('" + Durations.PATTERN + "') || duration(self.every) > duration(self.overlap)",
+        value = "!has(self.every) || !has(self.overlap) || !self.every.matches('" + Durations.PATTERN
+                + "') || !self.overlap.matches('" + Durations.PATTERN
+                + "') || duration(self.every) > duration(self.overlap)",
         message = "every must be longer than overlap; set for example every: 720h and overlap: 1h",
         fieldPath = ".every")
 @Data

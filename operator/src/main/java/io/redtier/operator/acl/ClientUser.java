@@ -1,10 +1,10 @@
 package io.redtier.operator.acl;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * ACL user for apps that use a RedisCluster as a whole: all data, and what client libraries and people ask their own
@@ -105,6 +105,8 @@ public final class ClientUser {
                 .filter(line -> line.startsWith("user " + NAME + " "))
                 .flatMap(line -> Stream.of(line.split(" ")))
                 .collect(Collectors.toSet());
-        return OPTIONAL.stream().filter(command -> rules.contains("+" + command)).collect(Collectors.toSet());
+        return OPTIONAL.stream()
+                .filter(command -> rules.contains("+" + command))
+                .collect(Collectors.toSet());
     }
 }

@@ -25,10 +25,12 @@ public final class HelmOwnedSecrets {
                         && !annotation(secret, RELEASE).equals(annotation(cluster, RELEASE))
                         && !annotation(secret, "helm.sh/resource-policy").equals("keep"))
                 .findFirst()
-                .map(secret -> PasswordSecretAtRisk.OTHER_HELM_RELEASE.with("the Secret "
-                        + secret.getMetadata().getName() + " is deleted when the Helm release "
-                        + annotation(secret, RELEASE)
-                        + " is uninstalled; copy the password to a new Secret, and reference that Secret in spec.auth"));
+                .map(
+                        secret -> PasswordSecretAtRisk.OTHER_HELM_RELEASE.with(
+                                "the Secret "
+                                        + secret.getMetadata().getName() + " is deleted when the Helm release "
+                                        + annotation(secret, RELEASE)
+                                        + " is uninstalled; copy the password to a new Secret, and reference that Secret in spec.auth"));
     }
 
     private static String annotation(HasMetadata object, String name) {

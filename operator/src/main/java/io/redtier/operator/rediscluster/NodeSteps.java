@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import java.time.Duration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
@@ -20,6 +19,7 @@ import io.redtier.operator.rediscluster.resources.ImageSource;
 import io.redtier.operator.rediscluster.resources.PodTemplates;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.demotion.FormerPrimaries;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.demotion.FormerPrimaries;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.RecordedEpoch;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;

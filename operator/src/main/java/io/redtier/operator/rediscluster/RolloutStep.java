@@ -1,8 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import java.util.stream.Collectors;
-import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
-import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -15,6 +12,7 @@ import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -31,6 +29,7 @@ import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.redtier.operator.rediscluster.rollout.Rollout;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,6 +37,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Adds to the plan which pods are to be replaced, and takes out what waits for the maintenance window. Thread-safe. */
 @Singleton
@@ -124,7 +124,9 @@ final class RolloutStep {
                 && ClusterSpec.failoverRequest(pass.cluster, clock.instant()).isEmpty()
                 && pass.context
                         .getSecondaryResourcesAsStream(Pod.class)
-                        .filter(pod -> pod.getMetadata().getName().equals(handover.replica().pod()))
+                        .filter(pod -> pod.getMetadata()
+                                .getName()
+                                .equals(handover.replica().pod()))
                         .anyMatch(pod -> AnnouncedHostnames.mayBeCached(pod, clock.instant()));
     }
 

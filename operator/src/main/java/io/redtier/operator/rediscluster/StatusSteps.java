@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.acl.HelmOwnedSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.quarkus.arc.All;
@@ -9,6 +8,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsStatus;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.OperatorConfig.RedisClusterSettings;
+import io.redtier.operator.acl.HelmOwnedSecrets;
 import io.redtier.operator.acl.PasswordConsent;
 import io.redtier.operator.rediscluster.execution.SentinelEventSource;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;

@@ -57,7 +57,8 @@ public final class Brief {
                 .matcher(plain)
                 .results()
                 .findFirst()
-                .filter(error -> !brief.contains(error.group()) && !APPROVAL.matcher(plain).find())
+                .filter(error -> !brief.contains(error.group())
+                        && !APPROVAL.matcher(plain).find())
                 .map(error -> upToError(plain, error))
                 .orElse(brief);
     }
@@ -67,7 +68,9 @@ public final class Brief {
         if (error.end() + GAP.length() <= MOST) {
             return text.substring(0, error.end()) + GAP.stripTrailing();
         }
-        String reply = error.group().length() <= ADVICE ? error.group() : error.group().substring(0, ADVICE) + GAP.stripTrailing();
+        String reply = error.group().length() <= ADVICE
+                ? error.group()
+                : error.group().substring(0, ADVICE) + GAP.stripTrailing();
         return beginning(text, cut(text, Math.min(error.start(), MOST - GAP.length() - reply.length()))) + GAP + reply;
     }
 

@@ -54,13 +54,15 @@ class OrdinaryClientsIT {
 
     @Test
     void appsOfAHelmChartKeepTheirSettingsAndLeaveAFormerPrimary() {
-        try (ClusterUnderTest shop = start("moved-in", "mode: Sentinel\nreplicas: 1\nsentinel: {primaryName: mymaster}\n")) {
+        try (ClusterUnderTest shop =
+                start("moved-in", "mode: Sentinel\nreplicas: 1\nsentinel: {primaryName: mymaster}\n")) {
             shop.awaitCondition("PasswordSecretAtRisk", "True", "OtherHelmRelease");
             assertThat(shop.binding()).containsEntry("primary-name", "mymaster");
             NodeStatus former = primary(shop);
             assertHasOnlyThePermissionsOfApps(shop, former);
 
-            shop.annotate("redtier.io/failover", former.getPod() + "/" + Instant.now().getEpochSecond());
+            shop.annotate(
+                    "redtier.io/failover", former.getPod() + "/" + Instant.now().getEpochSecond());
             await("the pod loses the label")
                     .atMost(ClusterUnderTest.PATIENCE)
                     .pollInterval(Duration.ofMillis(50))
@@ -69,7 +71,14 @@ class OrdinaryClientsIT {
             // The switchover itself disconnects once. A client that a late kube-proxy sends back needs further rounds.
             awaitDisconnection(shop, former, false);
             awaitDisconnection(shop, former, true);
-            await("the rounds end").atMost(ClusterUnderTest.PATIENCE).until(() -> !shop.client().pods().inNamespace(shop.namespace()).withName(former.getPod()).get().getMetadata().getAnnotations().containsKey("redtier.io/primary-clients"));
+            await("the rounds end").atMost(ClusterUnderTest.PATIENCE).until(() -> !shop.client()
+                    .pods()
+                    .inNamespace(shop.namespace())
+                    .withName(former.getPod())
+                    .get()
+                    .getMetadata()
+                    .getAnnotations()
+                    .containsKey("redtier.io/primary-clients"));
             shop.awaitHealthy();
             assertHasOnlyThePermissionsOfApps(shop, primary(shop));
         }
@@ -78,11 +87,16 @@ class OrdinaryClientsIT {
     @Test
     @Slow
     void appsKeepTheirPasswordThroughARotationACrashAndTheLossOfTheSecret() {
-        try (ClusterUnderTest shop = start("moved-in-faults", "mode: Sentinel\nreplicas: 1\nsentinel: {primaryName: mymaster}\n")) {
+        try (ClusterUnderTest shop =
+                start("moved-in-faults", "mode: Sentinel\nreplicas: 1\nsentinel: {primaryName: mymaster}\n")) {
             String administrator = shop.administratorPassword();
             shop.annotate("redtier.io/rotate-passwords", "now");
             await().atMost(ClusterUnderTest.PATIENCE).until(() -> !administrator.equals(shop.administratorPassword()));
-            shop.client().secrets().inNamespace(shop.namespace()).withName("legacy").delete();
+            shop.client()
+                    .secrets()
+                    .inNamespace(shop.namespace())
+                    .withName("legacy")
+                    .delete();
             shop.awaitCondition("ConfigurationApplied", "False", "SecretMissing");
             NodeStatus crashed = primary(shop);
 
@@ -165,17 +179,21 @@ class OrdinaryClientsIT {
     private static void awaitEndpoints(ClusterUnderTest shop, String pattern) {
         await("every Redis node announces " + pattern)
                 .atMost(ClusterUnderTest.PATIENCE)
-                .untilAsserted(() -> assertThat(shop.status().getNodes()).hasSize(3).allSatisfy(node -> {
-                    try (Jedis client = connect(shop, node.getIp(), 6379, PASSWORD)) {
-                        assertThat(client.clusterShards())
-                                .flatExtracting(shard -> shard.getNodes())
-                                .hasSize(3)
-                                .allSatisfy(peer -> assertThat(peer.getEndpoint()).matches(pattern));
-                    }
-                }));
+                .untilAsserted(
+                        () -> assertThat(shop.status().getNodes()).hasSize(3).allSatisfy(node -> {
+                            try (Jedis client = connect(shop, node.getIp(), 6379, PASSWORD)) {
+                                assertThat(client.clusterShards())
+                                        .flatExtracting(shard -> shard.getNodes())
+                                        .hasSize(3)
+                                        .allSatisfy(peer ->
+                                                assertThat(peer.getEndpoint()).matches(pattern));
+                            }
+                        }));
     }
 
     private static Jedis connect(ClusterUnderTest shop, String host, int port, String password) {
-        return new Jedis(new HostAndPort(host, port), shop.configuration().password(password).build());
+        return new Jedis(
+                new HostAndPort(host, port),
+                shop.configuration().password(password).build());
     }
 }

@@ -57,10 +57,11 @@ class BriefTest {
     void keepsTheErrorOfRedis() {
         String error = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
         for (int length = 1; length < 300; length += 7) {
-            String text = "spec.config.notify-keyspace-events \"" + "z".repeat(length) + "\" is rejected by Redis 8.8.0: ERR"
-                    + " CONFIG SET failed (possibly related to argument 'notify-keyspace-events') - " + error
-                    + ". Correct or remove it; until then, all nodes keep their configuration and only the users of this"
-                    + " generation are applied";
+            String text =
+                    "spec.config.notify-keyspace-events \"" + "z".repeat(length) + "\" is rejected by Redis 8.8.0: ERR"
+                            + " CONFIG SET failed (possibly related to argument 'notify-keyspace-events') - " + error
+                            + ". Correct or remove it; until then, all nodes keep their configuration and only the users of this"
+                            + " generation are applied";
 
             assertThat(Brief.of(text))
                     .startsWith("spec.config.notify-keyspace-events")

@@ -1,6 +1,5 @@
 package io.redtier.kubectl.command;
 
-import io.redtier.kubectl.rollback.RollbackBlockers;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.crds.ApiVersions;
 import io.redtier.kubectl.kube.ExitCode;
@@ -8,6 +7,7 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.rollback.ManagedFields;
+import io.redtier.kubectl.rollback.RollbackBlockers;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

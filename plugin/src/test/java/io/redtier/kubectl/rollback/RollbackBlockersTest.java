@@ -11,18 +11,23 @@ class RollbackBlockersTest {
 
     @Test
     void namesEachSettingThatEarlierVersionsCannotManage() throws IOException {
-        assertThat(blockers("'auth': {'defaultUser': 'Client'}, 'sentinel': {'primaryName': 'mymaster'}, 'cluster': {'announceHostnames': true}"))
+        assertThat(
+                        blockers(
+                                "'auth': {'defaultUser': 'Client'}, 'sentinel': {'primaryName': 'mymaster'}, 'cluster': {'announceHostnames': true}"))
                 .map(blocker -> blocker.split(" ", 2)[0])
-                .containsExactly("spec.auth.defaultUser", "spec.sentinel.primaryName", "spec.cluster.announceHostnames");
+                .containsExactly(
+                        "spec.auth.defaultUser", "spec.sentinel.primaryName", "spec.cluster.announceHostnames");
     }
 
     @Test
     void acceptsValuesThatEqualTheDefaults() throws IOException {
         assertThat(blockers("")).isEmpty();
-        assertThat(blockers("'auth': {'defaultUser': 'Administrator'}, 'sentinel': {'primaryName': 'shop'}")).isEmpty();
+        assertThat(blockers("'auth': {'defaultUser': 'Administrator'}, 'sentinel': {'primaryName': 'shop'}"))
+                .isEmpty();
     }
 
     private static List<String> blockers(String spec) throws IOException {
-        return RollbackBlockers.of(new ObjectMapper().readTree(("{'metadata': {'name': 'shop'}, 'spec': {" + spec + "}}").replace('\'', '"')));
+        return RollbackBlockers.of(new ObjectMapper()
+                .readTree(("{'metadata': {'name': 'shop'}, 'spec': {" + spec + "}}").replace('\'', '"')));
     }
 }

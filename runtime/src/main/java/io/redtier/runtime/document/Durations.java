@@ -37,8 +37,9 @@ public final class Durations {
      */
     public static Duration parseExtended(String text) {
         if (text == null || !EXTENDED.matcher(text).matches()) {
-            throw new IllegalArgumentException(quote(text) + " is not a valid duration; use whole numbers with the units"
-                    + " d, h, m, s, ms, such as \"500ms\", \"1h30m\" or \"30d\"");
+            throw new IllegalArgumentException(
+                    quote(text) + " is not a valid duration; use whole numbers with the units"
+                            + " d, h, m, s, ms, such as \"500ms\", \"1h30m\" or \"30d\"");
         }
         return sum(text);
     }

@@ -141,7 +141,8 @@ public final class ClusterEndpoints {
                                                     ClusterFacts.of(cluster).primaryHost(),
                                                     certificates.getOrDefault("tls.crt", "")
                                                             + certificates.getOrDefault("tls.key", ""))
-                                            : Transport.PLAIN, false));
+                                            : Transport.PLAIN,
+                                    false));
         }
     }
 
@@ -176,6 +177,7 @@ public final class ClusterEndpoints {
     }
 
     private static boolean isDefaultRestricted(RedisCluster cluster) {
-        return cluster.getSpec().getAuth() != null && cluster.getSpec().getAuth().restrictsDefaultUser();
+        return cluster.getSpec().getAuth() != null
+                && cluster.getSpec().getAuth().restrictsDefaultUser();
     }
 }

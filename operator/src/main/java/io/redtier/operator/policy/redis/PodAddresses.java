@@ -15,7 +15,8 @@ final class PodAddresses {
             return target;
         }
         return ClusterNode.parseAll(redirecting.clusterNodes()).stream()
-                .filter(node -> node.hostname().equals(target.getHost()) && !node.slots().isEmpty())
+                .filter(node -> node.hostname().equals(target.getHost())
+                        && !node.slots().isEmpty())
                 .findFirst()
                 .map(node -> new HostAndPort(node.ip(), target.getPort()))
                 .orElse(target);

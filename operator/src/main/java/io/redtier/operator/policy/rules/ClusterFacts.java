@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.rules;
 
-import io.redtier.crds.rediscluster.SentinelSpec;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.redtier.crds.ClusterKind;
@@ -19,6 +18,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceSpec;
 import io.redtier.crds.rediscluster.SourceStatus;
@@ -225,7 +225,11 @@ public record ClusterFacts(
                         sentinel
                                 ? host(id, "-sentinel") + ":" + RedisPorts.SENTINEL
                                 : primary + ":" + RedisPorts.REDIS),
-                sentinel ? Optional.ofNullable(settings).map(SentinelSpec::getPrimaryName).orElse(id.name()) : null,
+                sentinel
+                        ? Optional.ofNullable(settings)
+                                .map(SentinelSpec::getPrimaryName)
+                                .orElse(id.name())
+                        : null,
                 primary,
                 RedisPorts.REDIS);
     }

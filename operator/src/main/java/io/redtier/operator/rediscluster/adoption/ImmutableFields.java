@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster.adoption;
 
-import io.redtier.operator.rediscluster.model.Passwords;
-import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Passwords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,12 +34,14 @@ final class ImmutableFields {
                                         != cluster.getSpec().getPersistence().getMode())
                                 .map(mode -> "spec.persistence.mode: " + mode),
                         found.file("start.env")
-                                .map(any -> found.file(ClusterNames.PRIMARY_NAME_FILE).orElse(ClusterNames.primary(cluster)))
+                                .map(any -> found.file(ClusterNames.PRIMARY_NAME_FILE)
+                                        .orElse(ClusterNames.primary(cluster)))
                                 .filter(name -> !name.equals(ClusterNames.monitored(cluster)))
                                 .map(name -> "spec.sentinel.primaryName: " + name),
                         template.map(ImmutableFields::restrictsDefaultUser)
                                 .filter(restricted -> restricted != ClusterSpec.restrictsDefaultUser(cluster))
-                                .map(restricted -> "spec.auth.defaultUser: " + (restricted ? "Client" : "Administrator")),
+                                .map(restricted ->
+                                        "spec.auth.defaultUser: " + (restricted ? "Client" : "Administrator")),
                         template.map(ImmutableFields::hasPassword)
                                 .filter(enabled -> enabled != ClusterSpec.hasPassword(cluster))
                                 .map(enabled -> "spec.auth.enabled: " + enabled))

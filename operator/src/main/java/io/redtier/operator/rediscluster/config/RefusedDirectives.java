@@ -44,7 +44,9 @@ public final class RefusedDirectives {
             return Optional.of("this is not a valid directive name; use lower case as in "
                     + "redis.conf, for example tcp-keepalive");
         }
-        if (FAMILIES.matcher(name).find() && !ConfigRules.TLS_TUNING.contains(name) && !ConfigRules.CLUSTER_TUNING.contains(name)) {
+        if (FAMILIES.matcher(name).find()
+                && !ConfigRules.TLS_TUNING.contains(name)
+                && !ConfigRules.CLUSTER_TUNING.contains(name)) {
             return Optional.of(OWNED);
         }
         if (name.contains("slave") && !REASONS.containsKey(name)) {

@@ -1,28 +1,25 @@
 package io.redtier.operator.rediscluster.demotion;
 
-import io.redtier.operator.rediscluster.redis.NodeIdentity;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.demotion.DisconnectSchedule.Decision;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.Jedis;
@@ -88,7 +85,9 @@ public final class FormerPrimaries {
                 ObjectNode patch = JsonNodeFactory.instance.objectNode();
                 patch.putObject("metadata")
                         .putObject("annotations")
-                        .put(DisconnectSchedule.ANNOTATION, decision.annotation().orElse(null));
+                        .put(
+                                DisconnectSchedule.ANNOTATION,
+                                decision.annotation().orElse(null));
                 client.pods().resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
             }
             return decision.nextRound();
@@ -102,7 +101,8 @@ public final class FormerPrimaries {
     private Decision decide(Pod pod, NodeView node) {
         return DisconnectSchedule.decide(
                 Labels.PRIMARY.equals(pod.getMetadata().getLabels().get(Labels.ROLE)),
-                annotation(pod).or(() -> Optional.of(DisconnectSchedule.PRIMARY).filter(any -> Labels.PRIMARY.equals(node.roleLabel()))),
+                annotation(pod).or(() -> Optional.of(DisconnectSchedule.PRIMARY)
+                        .filter(any -> Labels.PRIMARY.equals(node.roleLabel()))),
                 clock.instant());
     }
 

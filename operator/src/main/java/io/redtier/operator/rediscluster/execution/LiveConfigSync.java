@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.execution;
 
-import io.redtier.operator.rediscluster.config.ConfigFile;
 import io.redtier.crds.rediscluster.ConfigRules;
 import io.redtier.operator.rediscluster.config.ConfigChange;
+import io.redtier.operator.rediscluster.config.ConfigFile;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;

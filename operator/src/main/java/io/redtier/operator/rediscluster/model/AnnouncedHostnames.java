@@ -1,11 +1,11 @@
 package io.redtier.operator.rediscluster.model;
 
-import io.redtier.operator.migration.model.Following;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.migration.model.Following;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -96,6 +96,7 @@ public final class AnnouncedHostnames {
                 .filter(Objects::nonNull)
                 .map(ContainerState::getRunning)
                 .filter(running -> running != null && running.getStartedAt() != null)
-                .anyMatch(running -> Instant.parse(running.getStartedAt()).plus(DNS_CACHES).isAfter(now));
+                .anyMatch(running ->
+                        Instant.parse(running.getStartedAt()).plus(DNS_CACHES).isAfter(now));
     }
 }

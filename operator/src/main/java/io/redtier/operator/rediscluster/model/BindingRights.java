@@ -55,8 +55,8 @@ public final class BindingRights implements ConditionSource {
                                     + "see the condition ConfigurationApplied");
         }
         return cluster.getSpec().getAuth().getBindingUser() != null
-                ? BindingRestricted.ADMINISTRATOR.with(
-                        secret + " holds the " + Passwords.administrator(cluster) + " user with full permissions, as the spec requests")
+                ? BindingRestricted.ADMINISTRATOR.with(secret + " holds the " + Passwords.administrator(cluster)
+                        + " user with full permissions, as the spec requests")
                 : BindingRestricted.BINDING_UNRESTRICTED.with(
                         secret + " holds the default user with full permissions. Set spec.auth.bindingUser to "
                                 + "Client if only apps use it, or else to Administrator");

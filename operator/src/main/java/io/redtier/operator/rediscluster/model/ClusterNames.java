@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.model;
 
-import java.util.Optional;
-import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.SentinelSpec;
+import java.util.Optional;
 
 /** The names of the objects of a RedisCluster, all in its namespace. Stateless. */
 public final class ClusterNames {

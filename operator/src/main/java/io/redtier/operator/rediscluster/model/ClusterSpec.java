@@ -100,7 +100,8 @@ public final class ClusterSpec {
 
     /** Returns whether the operator generates the administrator's password. */
     public static boolean generatesPassword(RedisCluster cluster) {
-        return hasPassword(cluster) && (cluster.getSpec().getAuth().getPasswordSecretRef() == null || restrictsDefaultUser(cluster));
+        return hasPassword(cluster)
+                && (cluster.getSpec().getAuth().getPasswordSecretRef() == null || restrictsDefaultUser(cluster));
     }
 
     /** Returns whether the user default has the permissions of apps. */

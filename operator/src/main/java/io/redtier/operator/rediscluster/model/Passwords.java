@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.model;
 
-import io.redtier.crds.rediscluster.AuthSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.operator.PasswordEntry;

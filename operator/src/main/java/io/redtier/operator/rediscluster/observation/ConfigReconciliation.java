@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.observation;
 
-import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
@@ -11,6 +10,7 @@ import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SyncResult;
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -113,7 +113,12 @@ public final class ConfigReconciliation {
                 nodes,
                 readings,
                 AvailabilityZones.addTo(
-                        AnnouncedHostnames.addTo(RedisConf.byPod(cluster, all, observation.sentinels().barred(), readings::of), cluster, readings.all(), readings::knowsAllHostnames),
+                        AnnouncedHostnames.addTo(
+                                RedisConf.byPod(
+                                        cluster, all, observation.sentinels().barred(), readings::of),
+                                cluster,
+                                readings.all(),
+                                readings::knowsAllHostnames),
                         cluster,
                         all,
                         readings::of,
@@ -147,8 +152,7 @@ public final class ConfigReconciliation {
 
     /** Returns whether a Redis node had not completed a change of {@code announceHostnames} when it was observed. */
     public boolean isChangingHostnames() {
-        return readings.all().values().stream()
-                .anyMatch(has -> !AnnouncedHostnames.isApplied(cluster, has));
+        return readings.all().values().stream().anyMatch(has -> !AnnouncedHostnames.isApplied(cluster, has));
     }
 
     /** How the nodes are to be spoken to. */

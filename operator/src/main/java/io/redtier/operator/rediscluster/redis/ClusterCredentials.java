@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
+import io.redtier.operator.rediscluster.model.Passwords;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -40,31 +40,77 @@ public record ClusterCredentials(
             String clusterName,
             Optional<String> password,
             Optional<InternalPasswords> internal) {
-        this(namespace, clusterUid, clusterName, password, internal, Transport.PLAIN, "", clusterUid, clusterName, Passwords.DEFAULT_USER);
+        this(
+                namespace,
+                clusterUid,
+                clusterName,
+                password,
+                internal,
+                Transport.PLAIN,
+                "",
+                clusterUid,
+                clusterName,
+                Passwords.DEFAULT_USER);
     }
 
     /** The same with another way to speak. */
     public ClusterCredentials by(Transport other) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, other, keyGeneration, podId, primaryName, administrator);
+                namespace,
+                clusterUid,
+                clusterName,
+                password,
+                internal,
+                other,
+                keyGeneration,
+                podId,
+                primaryName,
+                administrator);
     }
 
     /** Returns these credentials for pods that share another ID than the UID of the RedisCluster. */
     public ClusterCredentials withPodId(String id) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, transport, keyGeneration, id, primaryName, administrator);
+                namespace,
+                clusterUid,
+                clusterName,
+                password,
+                internal,
+                transport,
+                keyGeneration,
+                id,
+                primaryName,
+                administrator);
     }
 
     /** Returns these credentials with the names that the spec has chosen. */
     public ClusterCredentials withNames(String ofPrimary, String ofAdministrator) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, transport, keyGeneration, podId, ofPrimary, ofAdministrator);
+                namespace,
+                clusterUid,
+                clusterName,
+                password,
+                internal,
+                transport,
+                keyGeneration,
+                podId,
+                ofPrimary,
+                ofAdministrator);
     }
 
     /** The same after a rotation of passwords. */
     public ClusterCredentials rotated(Instant at) {
         return new ClusterCredentials(
-                namespace, clusterUid, clusterName, password, internal, transport, at.getEpochSecond() + "-", podId, primaryName, administrator);
+                namespace,
+                clusterUid,
+                clusterName,
+                password,
+                internal,
+                transport,
+                at.getEpochSecond() + "-",
+                podId,
+                primaryName,
+                administrator);
     }
 
     /** Whether anything is shown to nodes that others must not learn. */

@@ -55,7 +55,9 @@ record ClusterNodeQuery(
             if (said.isLoading()) {
                 return new ClusterNodeQuery(said, Optional.empty(), "", "", false, List.of());
             }
-            if (readings.of(pod.name()).filter(AnnouncedHostnames::isHalfApplied).isPresent()) {
+            if (readings.of(pod.name())
+                    .filter(AnnouncedHostnames::isHalfApplied)
+                    .isPresent()) {
                 readings.recordHostnames(pod.name(), text(nodes.get()));
             }
             List<?> now = (List<?>) time.get();

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.model.Passwords;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.connection.LiveNodes;
@@ -8,6 +7,7 @@ import io.redtier.operator.connection.LiveNodes.Identity;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import io.redtier.operator.rediscluster.model.Passwords;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
+import io.redtier.runtime.protocol.ClusterNode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -84,7 +84,8 @@ public final class ObservedNodeConfig {
 
     /** @param nodes the pod's reply to CLUSTER NODES */
     void recordHostnames(String pod, String nodes) {
-        if (ClusterNode.parseAll(nodes).stream().allMatch(node -> !node.hostname().isEmpty() || node.has("fail") || node.has("noaddr"))) {
+        if (ClusterNode.parseAll(nodes).stream()
+                .allMatch(node -> !node.hostname().isEmpty() || node.has("fail") || node.has("noaddr"))) {
             knowingAllHostnames.add(pod);
         }
     }

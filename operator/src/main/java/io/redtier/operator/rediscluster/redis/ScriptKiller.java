@@ -124,8 +124,7 @@ public class ScriptKiller {
      * @param address of the client, with its port
      */
     static Set<String> users(String clients, String address) {
-        List<Map<String, String>> all =
-                ClientList.parse(clients);
+        List<Map<String, String>> all = ClientList.parse(clients);
         Set<String> users = users(all, each -> each.equals(address));
         String host = address.substring(0, address.lastIndexOf(':') + 1);
         if (users.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -14,6 +13,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.RandomPassword;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
 
 /**

@@ -114,7 +114,8 @@ public class BindingSecret extends OwnedResource<Secret> {
         entries.put("uri", (tls ? "rediss://" : "redis://") + authority + host + ":" + entrance.port());
         // Spring Cloud Bindings reads a username only from url. That entry overrides an app's database number, so it is
         // left out where the app can log in without it.
-        if (login.filter(client -> !client.user().equals(Passwords.DEFAULT_USER)).isPresent()) {
+        if (login.filter(client -> !client.user().equals(Passwords.DEFAULT_USER))
+                .isPresent()) {
             entries.put("url", entries.get("uri"));
         }
         if (ClusterSpec.isSharded(cluster)) {

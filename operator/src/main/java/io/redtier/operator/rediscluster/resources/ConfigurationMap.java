@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -11,6 +10,7 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -159,7 +159,9 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
                     + "\"\nGATE_SECONDS="
                     + gateSeconds(ClusterSpec.shards(cluster).patienceMillis())
                     + "\nPERSISTENT=" + (ClusterSpec.isPersistent(cluster) ? "yes" : "no") + "\n"
-                    + (AnnouncedHostnames.areOn(cluster) ? "ANNOUNCED_DOMAIN=" + AnnouncedHostnames.domain(cluster) + "\n" : "")
+                    + (AnnouncedHostnames.areOn(cluster)
+                            ? "ANNOUNCED_DOMAIN=" + AnnouncedHostnames.domain(cluster) + "\n"
+                            : "")
                     + (Following.hasCopy(cluster) ? sourceShards(cluster) : "");
         }
         // More pods than the spec asks for have been started for the volumes of an earlier RedisCluster, or still hand

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.redtier.operator.rediscluster.model.Passwords;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -28,6 +27,7 @@ import io.redtier.operator.rediscluster.config.ConfigFile;
 import io.redtier.operator.rediscluster.config.ModuleList;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;

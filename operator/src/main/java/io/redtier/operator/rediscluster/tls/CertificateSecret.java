@@ -1,15 +1,15 @@
 package io.redtier.operator.rediscluster.tls;
 
-import java.util.stream.IntStream;
-import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.UseConsent;
+import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Checks the Secret with a certificate from a user or from cert-manager. Pure. */
 final class CertificateSecret {

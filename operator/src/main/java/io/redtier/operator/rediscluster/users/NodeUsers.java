@@ -136,7 +136,10 @@ public class NodeUsers {
     }
 
     private static boolean sentinelHasAll(UserPlan plan, PodRef pod, AclCache memory, ObservedNodeConfig readings) {
-        return memory.aliases(pod.uid()).filter(aliases -> hasAll(plan.onSentinels(aliases), pod, memory, readings)).isPresent() && memory.logsInWith(pod.uid(), plan.internal());
+        return memory.aliases(pod.uid())
+                        .filter(aliases -> hasAll(plan.onSentinels(aliases), pod, memory, readings))
+                        .isPresent()
+                && memory.logsInWith(pod.uid(), plan.internal());
     }
 
     private static boolean hasAll(UserPlan.Users users, PodRef pod, AclCache memory, ObservedNodeConfig readings) {

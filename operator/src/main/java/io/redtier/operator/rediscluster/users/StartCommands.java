@@ -1,19 +1,19 @@
 package io.redtier.operator.rediscluster.users;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import io.redtier.operator.rediscluster.config.ModuleList;
-import io.redtier.operator.acl.ClientUser;
-import io.redtier.crds.rediscluster.Server;
-import io.redtier.crds.rediscluster.RedisClusterSpec;
-import io.redtier.crds.rediscluster.RedisCluster;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
+import io.redtier.crds.rediscluster.Server;
 import io.redtier.operator.Labels;
+import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.acl.WorkloadCommands;
+import io.redtier.operator.rediscluster.config.ModuleList;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which of the commands that not every server has the users of workloads have from the start of a node. A line with one
@@ -59,7 +59,8 @@ final class StartCommands {
     private static boolean hasImage(String image, RedisClusterSpec spec) {
         return spec.getImage() != null
                 ? image.endsWith(spec.getImage())
-                : image.endsWith(":" + spec.getVersion()) && image.contains("valkey") == (spec.getServer() == Server.Valkey);
+                : image.endsWith(":" + spec.getVersion())
+                        && image.contains("valkey") == (spec.getServer() == Server.Valkey);
     }
 
     private static boolean endsBeforeItAnswers(Pod pod, AclCache memory) {

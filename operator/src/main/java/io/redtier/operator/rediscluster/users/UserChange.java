@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.users;
 
 import io.redtier.operator.acl.AclUser;
-import io.redtier.operator.rediscluster.model.Passwords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

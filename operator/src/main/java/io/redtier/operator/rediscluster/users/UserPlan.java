@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.users;
 
-import java.util.Optional;
 import io.redtier.crds.rediscluster.AuthSpec;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -84,8 +84,10 @@ public record UserPlan(
     public Users onDataNodes(Set<String> commands) {
         List<AclUser> users = new ArrayList<>(InternalUsers.onDataNodes(internal));
         users.addAll(given.users());
-        workloads.forEach(
-                user -> users.add(user.name().equals(ClientUser.NAME) ? ClientUser.on(commands, user) : WorkloadCommands.on(commands, user)));
+        workloads.forEach(user -> users.add(
+                user.name().equals(ClientUser.NAME)
+                        ? ClientUser.on(commands, user)
+                        : WorkloadCommands.on(commands, user)));
         return complete(users);
     }
 
@@ -101,7 +103,9 @@ public record UserPlan(
     Users onSentinels(Set<String> aliases) {
         Users plain = onSentinels();
         return new Users(
-                plain.users().stream().map(user -> SentinelAliases.addTo(user, aliases)).toList(),
+                plain.users().stream()
+                        .map(user -> SentinelAliases.addTo(user, aliases))
+                        .toList(),
                 plain.undecided(),
                 plain.defaultHashes(),
                 plain.administrator());
@@ -147,7 +151,8 @@ public record UserPlan(
     public String dataNodesFile(Set<String> commands, Predicate<String> proven, String before) {
         Map<String, String> linesBefore = UserChange.byName(before.lines().toList());
         Set<String> certain = Stream.concat(
-                        Stream.of(ClientUser.NAME, Passwords.DEFAULT_USER), Stream.of(Owner.values()).map(Owner::user))
+                        Stream.of(ClientUser.NAME, Passwords.DEFAULT_USER),
+                        Stream.of(Owner.values()).map(Owner::user))
                 .collect(Collectors.toSet());
         Stream<String> decided = onDataNodes(commands).users().stream()
                 .map(user -> certain.contains(user.name()) || proven.test(WorkloadCommands.everywhere(user.line()))

@@ -1,7 +1,5 @@
 package io.redtier.operator.rediscluster.users;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -36,6 +34,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reconciles the ACL users on the nodes of RedisClusters. Thread-safe. */
@@ -139,12 +139,12 @@ public class UserReconciliation {
         }
         String before = PasswordEntry.read(own, ClusterNames.USERS_FILE).orElse("");
         AclUser client = ClientUser.withPassword(
-                state.passwords.client(), Boolean.TRUE.equals(cluster.getSpec().getAuth().getAllowRestore()));
+                state.passwords.client(),
+                Boolean.TRUE.equals(cluster.getSpec().getAuth().getAllowRestore()));
         UserPlan plan = new UserPlan(
                 state.passwords.internal(),
                 given,
-                Stream.concat(Stream.of(client), workloads(cluster, context))
-                        .toList(),
+                Stream.concat(Stream.of(client), workloads(cluster, context)).toList(),
                 defaultPassword.map(AclUser::hash).orElse(""),
                 state.passwords.rotation().previous(),
                 restrictedHash(cluster, client, before, context));

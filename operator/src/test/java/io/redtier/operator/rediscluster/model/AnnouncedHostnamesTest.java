@@ -33,6 +33,7 @@ class AnnouncedHostnamesTest {
         Map<String, Map<String, String>> observed = Map.of(
                 "shop-0", Map.of(HOSTNAME, NAME, ENDPOINT_TYPE, "ip"),
                 "shop-1", Map.of(HOSTNAME, "peer", ENDPOINT_TYPE, typeOfPeer));
-        return AnnouncedHostnames.addTo(Map.of(), cluster, observed, pod -> knowsAll).get("shop-0");
+        return AnnouncedHostnames.addTo(Map.of(), cluster, observed, pod -> knowsAll)
+                .get("shop-0");
     }
 }

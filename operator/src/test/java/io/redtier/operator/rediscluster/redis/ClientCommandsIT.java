@@ -7,7 +7,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.PodRef;
-import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.users.AclCache;
 import io.redtier.operator.rediscluster.users.NodeUsers;
 import io.redtier.operator.rediscluster.users.UserPlans;
@@ -95,7 +94,8 @@ class ClientCommandsIT {
 
             assertThat(commands.keySet().stream()
                             .filter(command -> !mayRun(operator, command, commands.get(command)))
-                            .filter(command -> !denied.contains(command) && !denied.contains(command.split("[|]", 2)[0])))
+                            .filter(command ->
+                                    !denied.contains(command) && !denied.contains(command.split("[|]", 2)[0])))
                     .as("denied without a reason; add them to ClientUser or to this test")
                     .isEmpty();
             assertThat(denied.stream().filter(commands::containsKey))
@@ -107,14 +107,19 @@ class ClientCommandsIT {
     @EnumSource(names = {"VALKEY_8_0", "VALKEY_9_1"})
     void valkeySentinelsAnswerToTheirOwnNamesFromTheStartAndAfterAnUpdate(ServerLine server) throws IOException {
         pods = new LocalPods(directory, cluster, server.path());
-        Map<String, Integer> names = Map.of("sentinel|get-primary-addr-by-name", 3, "sentinel|primary", 3, "sentinel|primaries", 2);
+        Map<String, Integer> names =
+                Map.of("sentinel|get-primary-addr-by-name", 3, "sentinel|primary", 3, "sentinel|primaries", 2);
 
         try (Jedis operator = start(SENTINEL)) {
-            assertThat(names).allSatisfy((name, words) -> assertThat(mayRun(operator, name, words)).as(name).isTrue());
+            assertThat(names)
+                    .allSatisfy((name, words) ->
+                            assertThat(mayRun(operator, name, words)).as(name).isTrue());
 
             applyUsers(List.of(), pods.refs(true));
 
-            assertThat(names).allSatisfy((name, words) -> assertThat(mayRun(operator, name, words)).as(name).isTrue());
+            assertThat(names)
+                    .allSatisfy((name, words) ->
+                            assertThat(mayRun(operator, name, words)).as(name).isTrue());
             assertThat(mayRun(operator, "sentinel|is-primary-down-by-addr", 6)).isFalse();
         }
     }
@@ -124,7 +129,10 @@ class ClientCommandsIT {
         Assumptions.assumeTrue(Files.exists(ServerLine.searchModule()), "no module here");
         pods = new LocalPods(directory, cluster);
         Path modules = Files.createDirectory(directory.resolve("modules"));
-        assertThat(Files.copy(ServerLine.searchModule(), modules.resolve("redisearch.so")).toFile().setExecutable(true)).isTrue();
+        assertThat(Files.copy(ServerLine.searchModule(), modules.resolve("redisearch.so"))
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
         pods.modules(modules);
         try (Jedis operator = start(REDIS);
                 Jedis client = new Jedis(pods.ip(REDIS), 6379, 20_000)) {
@@ -153,7 +161,14 @@ class ClientCommandsIT {
     }
 
     private void applyUsers(List<PodRef> data, List<PodRef> sentinels) {
-        assertThat(users.apply(LocalPods.USERS, data, sentinels, credentials, new AclCache(), new ObservedNodeConfig(List.of(), true, false), user -> true))
+        assertThat(users.apply(
+                        LocalPods.USERS,
+                        data,
+                        sentinels,
+                        credentials,
+                        new AclCache(),
+                        new ObservedNodeConfig(List.of(), true, false),
+                        user -> true))
                 .singleElement()
                 .satisfies(result -> {
                     assertThat(result.failure()).isEmpty();
@@ -186,7 +201,10 @@ class ClientCommandsIT {
         while (words.size() < length) {
             words.add("1");
         }
-        return !operator.aclDryRun(ClientUser.NAME, words.get(0), words.subList(1, words.size()).toArray(String[]::new))
+        return !operator.aclDryRun(
+                        ClientUser.NAME,
+                        words.get(0),
+                        words.subList(1, words.size()).toArray(String[]::new))
                 .contains("permissions to run");
     }
 }

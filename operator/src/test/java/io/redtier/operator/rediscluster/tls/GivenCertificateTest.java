@@ -1,16 +1,16 @@
 package io.redtier.operator.rediscluster.tls;
 
-import java.util.Optional;
-import io.redtier.operator.rediscluster.Specs;
-import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.crds.rediscluster.ClusterModeSpec;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.fabric8.kubernetes.api.model.Secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.redtier.crds.rediscluster.ClusterModeSpec;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.Specs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a person is told about a certificate that no node gets. */
@@ -68,7 +68,8 @@ class GivenCertificateTest {
 
         assertThat(problemOfSecret(cluster, "shop.shop.svc"))
                 .endsWith("add the name *.shop-nodes.shop.svc, or remove spec.cluster.announceHostnames");
-        assertThat(problemOfSecret(cluster, "shop.shop.svc", "*.shop-nodes.shop.svc")).isEmpty();
+        assertThat(problemOfSecret(cluster, "shop.shop.svc", "*.shop-nodes.shop.svc"))
+                .isEmpty();
     }
 
     private static String problemOfSecret(RedisCluster cluster, String... names) {
@@ -77,8 +78,11 @@ class GivenCertificateTest {
                 .withNewMetadata()
                 .addToLabels("redtier.io/use", "allowed")
                 .endMetadata()
-                .withData(new TlsFiles(AUTHORITY.certificate(), certificate, certificate, Optional.empty(), Optional.empty()).nodeData())
+                .withData(new TlsFiles(
+                                AUTHORITY.certificate(), certificate, certificate, Optional.empty(), Optional.empty())
+                        .nodeData())
                 .build();
-        return CertificateSecret.problem(cluster, "given", secret, Optional.empty(), NOW).orElse("");
+        return CertificateSecret.problem(cluster, "given", secret, Optional.empty(), NOW)
+                .orElse("");
     }
 }

@@ -1,11 +1,11 @@
 package io.redtier.operator.rediscluster.users;
 
-import io.redtier.operator.rediscluster.Specs;
-import io.redtier.crds.rediscluster.RedisCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.Specs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

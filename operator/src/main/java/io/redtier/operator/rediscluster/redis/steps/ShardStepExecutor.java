@@ -166,7 +166,8 @@ final class ShardStepExecutor {
                 .internal()
                 .filter(passwords -> Owner.OPERATOR.user().equals(to.aclWhoAmI()))
                 .map(passwords -> List.of("AUTH2", Owner.OPERATOR.user(), passwords.of(Owner.OPERATOR)))
-                .or(() -> credentials.password().map(password -> List.of("AUTH2", credentials.administrator(), password)))
+                .or(() ->
+                        credentials.password().map(password -> List.of("AUTH2", credentials.administrator(), password)))
                 .orElse(List.of());
     }
 
