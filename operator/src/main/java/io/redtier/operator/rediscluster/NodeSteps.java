@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.rediscluster.tls.TlsFiles;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
@@ -33,6 +36,7 @@ final class NodeSteps {
     private final LongScripts scripts;
     private final TopologyObserver observer;
     private final SentinelEventSource sentinels;
+    private final CertificateDelivery certificates;
     private final ImageSource images;
 
     NodeSteps(
@@ -42,7 +46,9 @@ final class NodeSteps {
             LongScripts scripts,
             TopologyObserver observer,
             SentinelEventSource sentinels,
+            CertificateDelivery certificates,
             OperatorConfig config) {
+        this.certificates = certificates;
         this.observation = observation;
         this.liveConfig = liveConfig;
         this.users = users;
@@ -70,7 +76,7 @@ final class NodeSteps {
             pass.observed = configure(pass.cluster, pass.observed, pass.context);
             pass.status.reportUnconfigured(pass.observed.configured().missed());
             if (pass.observed.config().isChangingHostnames()) {
-                pass.dueIn = Optional.of(Duration.ofSeconds(1));
+                pass.repeatWithin(Duration.ofSeconds(1));
             }
             ConfigMapRefresh.request(
                     pass.cluster, FullOfClients.among(pass.observed.nodes().nodes()), pass.context);
@@ -103,6 +109,13 @@ final class NodeSteps {
         Observed seen = pass.observed;
         users.apply(pass.cluster, seen.pods(), seen.credentials(), seen.config().readings(), pass.context);
         pass.status.add(users.condition(pass.cluster, pass.context));
+    }
+
+    void deliverCertificates(Reconciliation pass) {
+        Optional<TlsFiles> files = Certificates.files(pass.context).filter(any -> !pass.isPaused());
+        if (files.isPresent() && certificates.deliver(files.get(), pass.observed.pods().data(), pass.observed.credentials(), pass.context)) {
+            pass.repeatWithin(Duration.ofSeconds(1));
+        }
     }
 
     void killOverdueScripts(Reconciliation pass) {

@@ -52,10 +52,10 @@ final class PlanStep {
 
     void disconnectFormerPrimaries(Reconciliation pass) {
         if (ClusterSpec.hasSentinels(pass.cluster) && !pass.isPaused()) {
-            pass.dueIn = formerPrimaries.disconnectClients(
+            formerPrimaries.disconnectClients(
                     pass.context.getSecondaryResources(Pod.class),
                     pass.observed.nodes().nodes(),
-                    pass.observed.credentials());
+                    pass.observed.credentials()).ifPresent(pass::repeatWithin);
         }
     }
 

@@ -54,6 +54,10 @@ final class Reconciliation {
         cluster.setStatus(resource.getStatus());
     }
 
+    void repeatWithin(Duration time) {
+        dueIn = dueIn.filter(due -> due.compareTo(time) < 0).or(() -> Optional.of(time));
+    }
+
     boolean isPaused() {
         return ClusterSpec.isPaused(cluster);
     }

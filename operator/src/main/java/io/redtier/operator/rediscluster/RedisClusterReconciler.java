@@ -165,6 +165,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 nodes::killOverdueScripts,
                 nodes::rewriteDamagedFiles,
                 status::collectConditions,
+                nodes::deliverCertificates,
                 rollout::reportMaintenance,
                 status::reportPasswords,
                 status::reportTls,

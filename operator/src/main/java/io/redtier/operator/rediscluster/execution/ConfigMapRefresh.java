@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  */
 public final class ConfigMapRefresh {
 
-    /** On a Redis pod: the resource version of the ConfigMap. */
+    /** On a Redis pod: the resource version of the ConfigMap, or a value of {@link CertificateDelivery}. */
     static final String ANNOTATION = "redtier.io/config-refreshed";
 
     private static final Logger LOG = Logger.getLogger(ConfigMapRefresh.class);
@@ -45,7 +45,7 @@ public final class ConfigMapRefresh {
                         .forEach(pod -> annotate(pod, map.getResourceVersion(), context.getClient())));
     }
 
-    private static void annotate(Pod pod, String version, KubernetesClient client) {
+    static void annotate(Pod pod, String version, KubernetesClient client) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         if (annotations != null && version.equals(annotations.get(ANNOTATION))) {
             return;

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
@@ -75,6 +76,12 @@ public class ServedCertificates {
                 .filter(pod -> !wanted.equals(serial(known.get(pod.uid()))))
                 .map(PodRef::name)
                 .forEach(outdated::add);
+    }
+
+    /** Returns whether {@link #outdated} has seen the pod present a certificate that lacks the pod's address. */
+    public boolean lacksAddress(String clusterUid, PodRef pod) {
+        X509Certificate presented = right.getOrDefault(clusterUid, Map.of()).get(pod.uid());
+        return presented != null && !TlsFiles.names(presented, pod.ip());
     }
 
     /** Returns when the first certificate expires that {@link #outdated} has seen. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.tls;
 
+import java.security.cert.X509Certificate;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,6 +158,11 @@ public record TlsFiles(
     /** Whether clients that call the nodes by {@code host} can verify them. */
     public boolean isNamed(String host) {
         return GivenCertificate.names(nodes.names(), CertificateNames.canonical(host));
+    }
+
+    /** Returns whether a certificate is valid for a host or address. */
+    public static boolean names(X509Certificate certificate, String host) {
+        return GivenCertificate.names(KeyedCertificate.names(certificate), CertificateNames.canonical(host));
     }
 
     /** Serial number of the certificate of the data pods. */
