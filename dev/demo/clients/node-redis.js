@@ -1,5 +1,6 @@
 // node-redis: node node-redis.js service|sentinels|cluster
 const { readFileSync } = require("node:fs");
+const { checkServerIdentity } = require("node:tls");
 const { createClient, createCluster, createSentinel } = require("redis");
 
 // Where the pod has the Secret <cluster>-binding.
@@ -16,7 +17,11 @@ const create = {
   sentinels: () => createSentinel({
     name: binding("primary-name"),
     sentinelRootNodes: [{ host: binding("sentinel-host"), port: Number(binding("sentinel-port")) }],
-    sentinelClientOptions: options,
+    // It also connects to the sentinels' pod addresses, which their certificate lacks.
+    sentinelClientOptions: {
+      ...options,
+      socket: { ...options.socket, checkServerIdentity: (_, peer) => checkServerIdentity(binding("sentinel-host"), peer) },
+    },
     nodeClientOptions: options,
   }),
 

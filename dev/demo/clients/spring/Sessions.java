@@ -37,6 +37,7 @@ public class Sessions {
                     "--server.address=" + System.getenv("POD_IP"),
                     "--server.port=0",
                     "--server.servlet.session.timeout=30s",
+                    "--spring.main.banner-mode=off",
                     "--logging.level.root=off");
             String address = "http://" + System.getenv("POD_IP") + ":" + app.getEnvironment().getProperty("local.server.port");
             CookieManager cookies = new CookieManager();
