@@ -52,7 +52,7 @@ class WorkflowInputsTest {
                         "DesiredState.of",
                         "ExternalHost.isNode",
                         "OwnedResource.workingCopy",
-                        "Passwords.of",
+                        "Passwords.given",
                         "UserReconciliation.files",
                         // Tracked.
                         "AppliedInputs.track",
@@ -67,6 +67,9 @@ class WorkflowInputsTest {
                         "PodAdmission.dryRun",
                         "PodAdmission.impatient",
                         "ReplacementCheck.of",
+                        // Reads the version of the object that it updates.
+                        "OwnedResource.update",
+                        "OwnedUpdate.apply",
                         // Reads the operator's own namespace.
                         "ClientNetworkPolicy.desired");
     }

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.demotion;
 
+import io.redtier.operator.rediscluster.redis.ClientList;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -117,22 +118,9 @@ public final class FormerPrimaries {
             case UNUSED, STOPPED, DOWN -> true;
             case UNREACHABLE, FOREIGN -> false;
             case LOADING, UP -> {
-                try (Jedis jedis = connections.redis(node.ip(), credentials)) {
-                    NodeIdentity.require(jedis, node.pod(), node.uid());
-                    disconnect(jedis, ClientType.NORMAL, node);
-                    disconnect(jedis, ClientType.PUBSUB, node);
-                }
+                ClientList.disconnect(connections, node, credentials, clients -> ClientFilters.ofApps(clients, node.ip()));
                 yield true;
             }
         };
-    }
-
-    private static void disconnect(Jedis jedis, ClientType type, NodeView node) {
-        List<List<String>> filters = ClientFilters.ofApps(jedis.clientList(type), node.ip());
-        try (Pipeline pipeline = jedis.pipelined()) {
-            for (List<String> filter : filters) {
-                pipeline.sendCommand(Command.CLIENT, "KILL", "TYPE", type.name(), filter.get(0), filter.get(1));
-            }
-        }
     }
 }

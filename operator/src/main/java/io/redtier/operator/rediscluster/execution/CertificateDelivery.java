@@ -5,7 +5,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
-import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.LoadedTrust;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.operator.rediscluster.redis.ServedCertificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -27,8 +27,6 @@ import redis.clients.jedis.exceptions.JedisException;
 @Singleton
 public final class CertificateDelivery {
 
-    private static final Logger LOG = Logger.getLogger(CertificateDelivery.class);
-
     /** The kubelet may not have seen the new Secret at the first request. */
     private static final long REPEAT_SECONDS = 3;
 
@@ -36,12 +34,12 @@ public final class CertificateDelivery {
     private static final Duration NEW_POD = Duration.ofMinutes(5);
 
     private final ServedCertificates served;
-    private final Connections connections;
+    private final LoadedTrust nodes;
     private final Clock clock;
 
-    public CertificateDelivery(ServedCertificates served, Connections connections, Clock clock) {
+    public CertificateDelivery(ServedCertificates served, LoadedTrust nodes, Clock clock) {
         this.served = served;
-        this.connections = connections;
+        this.nodes = nodes;
         this.clock = clock;
     }
 
@@ -57,21 +55,11 @@ public final class CertificateDelivery {
                         .findFirst();
                 if (pod.isPresent()) {
                     ConfigMapRefresh.annotate(pod.get(), "tls-" + now.getEpochSecond() / REPEAT_SECONDS, context.getClient());
-                    reload(ref, credentials);
+                    nodes.reloadCertificate(ref, credentials);
                     waiting = true;
                 }
             }
         }
         return waiting;
-    }
-
-    /** Setting a file's directive to its current value makes Redis read all TLS files again. */
-    private void reload(PodRef pod, ClusterCredentials credentials) {
-        try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
-            NodeIdentity.require(jedis, pod.name(), pod.uid());
-            jedis.configSet("tls-cert-file", TlsDirectives.DIRECTORY + "/tls.crt");
-        } catch (JedisException e) {
-            LOG.debugf("%s has not reloaded its certificate: %s", pod.name(), e.getMessage());
-        }
     }
 }

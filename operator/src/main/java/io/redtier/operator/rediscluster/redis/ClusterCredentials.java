@@ -11,27 +11,31 @@ import java.util.Optional;
  *
  * @param namespace of the RedisCluster
  * @param clusterUid UID of the RedisCluster
- * @param clusterName name of the RedisCluster
+ * @param names of the RedisCluster, its primary and its administrator
  * @param password of the administrator; empty when Redis asks for none, or while it is not known
  * @param internal the passwords of the operator's own users; empty when Redis asks for none
  * @param transport how its nodes are spoken to
  * @param keyGeneration how the replication keys of shards begin that were made since the last rotation of passwords; empty
  *     before the first one
  * @param podId the ID that the pods share, which is their replication key when Redis asks for no password
- * @param primaryName the name under which the sentinels monitor the primary
- * @param administrator the user of {@code password}
  */
 public record ClusterCredentials(
         String namespace,
         String clusterUid,
-        String clusterName,
+        Names names,
         Optional<String> password,
         Optional<InternalPasswords> internal,
         Transport transport,
         String keyGeneration,
-        String podId,
-        String primaryName,
-        String administrator) {
+        String podId) {
+
+    /**
+     * The names that the spec chooses.
+     *
+     * @param primary the name under which the sentinels monitor the primary
+     * @param administrator the user of {@code password}
+     */
+    public record Names(String cluster, String primary, String administrator) {}
 
     /** The same without TLS, before any rotation. */
     public ClusterCredentials(
@@ -40,17 +44,19 @@ public record ClusterCredentials(
             String clusterName,
             Optional<String> password,
             Optional<InternalPasswords> internal) {
-        this(
-                namespace,
-                clusterUid,
-                clusterName,
-                password,
-                internal,
-                Transport.PLAIN,
-                "",
-                clusterUid,
-                clusterName,
-                Passwords.DEFAULT_USER);
+        this(namespace, clusterUid, new Names(clusterName, clusterName, Passwords.DEFAULT_USER), password, internal, Transport.PLAIN, "", clusterUid);
+    }
+
+    public String clusterName() {
+        return names.cluster();
+    }
+
+    public String primaryName() {
+        return names.primary();
+    }
+
+    public String administrator() {
+        return names.administrator();
     }
 
     /** The same with another way to speak. */
@@ -58,14 +64,12 @@ public record ClusterCredentials(
         return new ClusterCredentials(
                 namespace,
                 clusterUid,
-                clusterName,
+                names,
                 password,
                 internal,
                 other,
                 keyGeneration,
-                podId,
-                primaryName,
-                administrator);
+                podId);
     }
 
     /** Returns these credentials for pods that share another ID than the UID of the RedisCluster. */
@@ -73,14 +77,12 @@ public record ClusterCredentials(
         return new ClusterCredentials(
                 namespace,
                 clusterUid,
-                clusterName,
+                names,
                 password,
                 internal,
                 transport,
                 keyGeneration,
-                id,
-                primaryName,
-                administrator);
+                id);
     }
 
     /** Returns these credentials with the names that the spec has chosen. */
@@ -88,14 +90,12 @@ public record ClusterCredentials(
         return new ClusterCredentials(
                 namespace,
                 clusterUid,
-                clusterName,
+                new Names(clusterName(), ofPrimary, ofAdministrator),
                 password,
                 internal,
                 transport,
                 keyGeneration,
-                podId,
-                ofPrimary,
-                ofAdministrator);
+                podId);
     }
 
     /** The same after a rotation of passwords. */
@@ -103,14 +103,12 @@ public record ClusterCredentials(
         return new ClusterCredentials(
                 namespace,
                 clusterUid,
-                clusterName,
+                names,
                 password,
                 internal,
                 transport,
                 at.getEpochSecond() + "-",
-                podId,
-                primaryName,
-                administrator);
+                podId);
     }
 
     /** Whether anything is shown to nodes that others must not learn. */
@@ -120,6 +118,6 @@ public record ClusterCredentials(
 
     @Override
     public String toString() {
-        return "ClusterCredentials[" + clusterName + "]"; // never the password
+        return "ClusterCredentials[" + clusterName() + "]"; // never the password
     }
 }

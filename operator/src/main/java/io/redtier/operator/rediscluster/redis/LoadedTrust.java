@@ -50,6 +50,16 @@ public class LoadedTrust {
                 .toList();
     }
 
+    /** Makes a Redis node read all its TLS files again, by setting a directive to its current value. */
+    public void reloadCertificate(PodRef pod, ClusterCredentials credentials) {
+        try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
+            NodeIdentity.require(jedis, pod.name(), pod.uid());
+            jedis.configSet("tls-cert-file", TlsDirectives.DIRECTORY + "/tls.crt");
+        } catch (JedisException e) {
+            LOG.debugf("%s has not reloaded its certificate: %s", pod.name(), e.getMessage());
+        }
+    }
+
     private boolean load(String trustId, PodRef pod, ClusterCredentials credentials) {
         try (Jedis jedis = connections.redis(pod.ip(), credentials)) {
             if (!NodeIdentity.info(jedis).belongsTo(pod.uid())) {

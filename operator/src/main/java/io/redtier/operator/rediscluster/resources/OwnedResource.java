@@ -7,6 +7,7 @@ import io.javaoperatorsdk.operator.api.reconciler.dependent.ReconcileResult;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.OwnedUpdate;
 import java.util.function.Function;
 
 /**

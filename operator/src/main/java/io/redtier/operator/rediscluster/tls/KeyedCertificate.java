@@ -110,9 +110,13 @@ public record KeyedCertificate(String certificate, String key) {
 
     /** The hosts and addresses that it names. */
     Set<String> names() {
+        return names(x509());
+    }
+
+    static Set<String> names(X509Certificate certificate) {
         Set<String> names = new TreeSet<>();
         try {
-            Collection<List<?>> all = x509().getSubjectAlternativeNames();
+            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
             if (all != null) {
                 all.forEach(name -> names.add(String.valueOf(name.get(1))));
             }

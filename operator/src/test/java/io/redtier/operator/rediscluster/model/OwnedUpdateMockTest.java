@@ -1,4 +1,4 @@
-package io.redtier.operator.rediscluster.resources;
+package io.redtier.operator.rediscluster.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

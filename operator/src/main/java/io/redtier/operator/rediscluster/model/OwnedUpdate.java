@@ -1,4 +1,4 @@
-package io.redtier.operator.rediscluster.resources;
+package io.redtier.operator.rediscluster.model;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * Updates an object only while it has an owner. A deletion with {@code --cascade=orphan} removes the owner reference, possibly
  * during a reconciliation. An update that restored the reference would make Kubernetes delete the object and its pods.
  */
-final class OwnedUpdate {
+public final class OwnedUpdate {
 
     private static final int ATTEMPTS = 10;
 
@@ -21,7 +21,7 @@ final class OwnedUpdate {
      *
      * @param write stores {@code desired} in place of the version that it is given
      */
-    static <R extends HasMetadata> R apply(R observed, R desired, KubernetesClient client, UnaryOperator<R> write) {
+    public static <R extends HasMetadata> R apply(R observed, R desired, KubernetesClient client, UnaryOperator<R> write) {
         R actual = observed;
         for (int attempt = 1; !actual.getMetadata().getOwnerReferences().isEmpty(); attempt++) {
             desired.getMetadata().setResourceVersion(actual.getMetadata().getResourceVersion());
