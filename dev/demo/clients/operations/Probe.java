@@ -20,7 +20,7 @@ final class Probe {
     private static void run(String name, boolean busy, Write write) {
         String finished = "";
         String round = "";
-        for (String last = ""; ; LockSupport.parkNanos(500_000_000)) {
+        for (String last = ""; ; LockSupport.parkNanos(1_000_000_000)) {
             String line = last;
             try {
                 round = Files.readString(Path.of("/tmp/round")).strip();

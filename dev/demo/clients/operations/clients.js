@@ -47,7 +47,7 @@ if (process.env.HOSTNAMES === "true") {
 
 async function run(/** @type {string} */ client, /** @type {string} */ way, /** @type {string} */ kind) {
   const write = await clients[client](way, `${way}-${kind}`);
-  for (let finished = "", last = ""; ; await sleep(500)) {
+  for (let finished = "", last = ""; ; await sleep(1000)) {
     const round = readFileSync("/tmp/round", "utf8").trim();
     if (kind === "idle" && round === finished) continue;
     const name = `${round}|${client}|${way}|${kind}`;

@@ -3,7 +3,7 @@ require '/app/phpredis.php';
 [, $way, $kind] = $argv;
 error_reporting(E_ERROR);
 
-for ($client = $finished = $problem = null;; usleep(500000)) {
+for ($client = $finished = $problem = null;; sleep(1)) {
     $round = trim(file_get_contents('/tmp/round'));
     if ($kind === 'idle' && $round === $finished) {
         continue;

@@ -8,7 +8,7 @@ from pathlib import Path
 def run(client: str, way: str, kind: str, write: Callable[[], None]) -> None:
     finished = last = ""
     while True:
-        time.sleep(0.5)
+        time.sleep(1)
         current = Path("/tmp/round").read_text().strip()
         if kind == "idle" and current == finished:
             continue

@@ -43,7 +43,7 @@ public class Sessions {
             CookieManager cookies = new CookieManager();
             HttpClient browser = HttpClient.newBuilder().cookieHandler(cookies).build();
             Probe.start("Spring Boot", args[0], kind, () -> {
-                for (int user = 0; user < 3; user++) {
+                for (int user = 0; user < (kind.equals("busy") ? 1 : 6); user++) {
                     cookies.getCookieStore().removeAll();
                     String page = "";
                     for (String path : List.of("/visit", "/login", "/visit")) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.redis;
 
+import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.acl.AclUser;
@@ -232,7 +233,7 @@ public class RedisDocuments {
                     if (redirections == MOST_REDIRECTIONS) {
                         throw e;
                     }
-                    node = endpoint.external() ? e.getTargetNode() : PodAddresses.resolve(e.getTargetNode(), redis);
+                    node = endpoint.external() ? e.getTargetNode() : podAddress(e.getTargetNode(), redis);
                 }
                 if (!endpoint.hasNode(endpoint.external() ? node.toString() : node.getHost())) {
                     // It may name anybody, who would be shown the password.
@@ -242,6 +243,18 @@ public class RedisDocuments {
                 }
             }
         }
+    }
+
+    /** Translates an announced host name by asking the redirecting Redis node, because a DNS answer can be outdated. */
+    private static HostAndPort podAddress(HostAndPort target, Jedis redirecting) {
+        if (!target.getHost().endsWith(".svc")) {
+            return target;
+        }
+        return ClusterNode.parseAll(redirecting.clusterNodes()).stream()
+                .filter(node -> node.hostname().equals(target.getHost()) && !node.slots().isEmpty())
+                .findFirst()
+                .map(node -> new HostAndPort(node.ip(), target.getPort()))
+                .orElse(target);
     }
 
     private Jedis open(ClusterEndpoint endpoint, HostAndPort node) {
