@@ -1,11 +1,9 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.rediscluster.tls.TlsFiles;
-import io.redtier.operator.rediscluster.tls.Certificates;
-import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.redtier.operator.rediscluster.execution.ConfigMapRefresh;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.execution.LongScripts;
@@ -20,6 +18,8 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.ImageSource;
 import io.redtier.operator.rediscluster.resources.PodTemplates;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -113,7 +113,9 @@ final class NodeSteps {
 
     void deliverCertificates(Reconciliation pass) {
         Optional<TlsFiles> files = Certificates.files(pass.context).filter(any -> !pass.isPaused());
-        if (files.isPresent() && certificates.deliver(files.get(), pass.observed.pods().data(), pass.observed.credentials(), pass.context)) {
+        if (files.isPresent()
+                && certificates.deliver(
+                        files.get(), pass.observed.pods().data(), pass.observed.credentials(), pass.context)) {
             pass.repeatWithin(Duration.ofSeconds(1));
         }
     }

@@ -52,10 +52,12 @@ final class PlanStep {
 
     void disconnectFormerPrimaries(Reconciliation pass) {
         if (ClusterSpec.hasSentinels(pass.cluster) && !pass.isPaused()) {
-            formerPrimaries.disconnectClients(
-                    pass.context.getSecondaryResources(Pod.class),
-                    pass.observed.nodes().nodes(),
-                    pass.observed.credentials()).ifPresent(pass::repeatWithin);
+            formerPrimaries
+                    .disconnectClients(
+                            pass.context.getSecondaryResources(Pod.class),
+                            pass.observed.nodes().nodes(),
+                            pass.observed.credentials())
+                    .ifPresent(pass::repeatWithin);
         }
     }
 

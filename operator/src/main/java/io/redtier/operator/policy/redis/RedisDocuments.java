@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.redis;
 
-import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.acl.AclUser;
@@ -13,6 +12,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.TagCalls;
 import io.redtier.runtime.limit.SubjectUsage;
+import io.redtier.runtime.protocol.ClusterNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -251,7 +251,8 @@ public class RedisDocuments {
             return target;
         }
         return ClusterNode.parseAll(redirecting.clusterNodes()).stream()
-                .filter(node -> node.hostname().equals(target.getHost()) && !node.slots().isEmpty())
+                .filter(node -> node.hostname().equals(target.getHost())
+                        && !node.slots().isEmpty())
                 .findFirst()
                 .map(node -> new HostAndPort(node.ip(), target.getPort()))
                 .orElse(target);

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.demotion;
 
-import io.redtier.operator.rediscluster.redis.ClientList;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -12,9 +11,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.demotion.DisconnectSchedule.Decision;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.redis.ClientList;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
-import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,10 +22,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Pipeline;
-import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Carries out the {@link DisconnectSchedule}. Its state is in the pods' annotations, so a new leader resumes it. Thread-safe. */
@@ -118,7 +113,8 @@ public final class FormerPrimaries {
             case UNUSED, STOPPED, DOWN -> true;
             case UNREACHABLE, FOREIGN -> false;
             case LOADING, UP -> {
-                ClientList.disconnect(connections, node, credentials, clients -> ClientFilters.ofApps(clients, node.ip()));
+                ClientList.disconnect(
+                        connections, node, credentials, clients -> ClientFilters.ofApps(clients, node.ip()));
                 yield true;
             }
         };

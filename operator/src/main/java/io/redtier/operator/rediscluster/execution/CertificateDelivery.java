@@ -6,9 +6,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.LoadedTrust;
-import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.operator.rediscluster.redis.ServedCertificates;
-import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -16,9 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.jboss.logging.Logger;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Delivers the certificate with a new pod's address within seconds. Clients of the sentinels and of Cluster mode verify that
@@ -44,17 +39,24 @@ public final class CertificateDelivery {
     }
 
     /** Returns whether a pod is still waiting for its certificate. */
-    public boolean deliver(TlsFiles files, List<PodRef> pods, ClusterCredentials credentials, Context<RedisCluster> context) {
+    public boolean deliver(
+            TlsFiles files, List<PodRef> pods, ClusterCredentials credentials, Context<RedisCluster> context) {
         Instant now = clock.instant();
         boolean waiting = false;
         for (PodRef ref : pods) {
-            if (ref.canBeAsked() && !ref.terminating() && served.lacksAddress(credentials.clusterUid(), ref) && files.isNamed(ref.ip())) {
+            if (ref.canBeAsked()
+                    && !ref.terminating()
+                    && served.lacksAddress(credentials.clusterUid(), ref)
+                    && files.isNamed(ref.ip())) {
                 Optional<Pod> pod = context.getSecondaryResourcesAsStream(Pod.class)
                         .filter(found -> found.getMetadata().getUid().equals(ref.uid()))
-                        .filter(found -> Instant.parse(found.getMetadata().getCreationTimestamp()).plus(NEW_POD).isAfter(now))
+                        .filter(found -> Instant.parse(found.getMetadata().getCreationTimestamp())
+                                .plus(NEW_POD)
+                                .isAfter(now))
                         .findFirst();
                 if (pod.isPresent()) {
-                    ConfigMapRefresh.annotate(pod.get(), "tls-" + now.getEpochSecond() / REPEAT_SECONDS, context.getClient());
+                    ConfigMapRefresh.annotate(
+                            pod.get(), "tls-" + now.getEpochSecond() / REPEAT_SECONDS, context.getClient());
                     nodes.reloadCertificate(ref, credentials);
                     waiting = true;
                 }

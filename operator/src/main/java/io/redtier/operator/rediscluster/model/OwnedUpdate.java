@@ -21,7 +21,8 @@ public final class OwnedUpdate {
      *
      * @param write stores {@code desired} in place of the version that it is given
      */
-    public static <R extends HasMetadata> R apply(R observed, R desired, KubernetesClient client, UnaryOperator<R> write) {
+    public static <R extends HasMetadata> R apply(
+            R observed, R desired, KubernetesClient client, UnaryOperator<R> write) {
         R actual = observed;
         for (int attempt = 1; !actual.getMetadata().getOwnerReferences().isEmpty(); attempt++) {
             desired.getMetadata().setResourceVersion(actual.getMetadata().getResourceVersion());

@@ -1,14 +1,14 @@
 package io.redtier.operator.rediscluster.redis;
 
-import redis.clients.jedis.args.ClientType;
-import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.Pipeline;
-import redis.clients.jedis.Jedis;
-import java.util.function.Function;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.args.ClientType;
 
 /** Reads and disconnects the clients of a Redis node. Stateless. */
 public final class ClientList {
@@ -22,7 +22,10 @@ public final class ClientList {
      * @throws redis.clients.jedis.exceptions.JedisException if the Redis node does not answer
      */
     public static void disconnect(
-            Connections connections, NodeView node, ClusterCredentials credentials, Function<String, List<List<String>>> select) {
+            Connections connections,
+            NodeView node,
+            ClusterCredentials credentials,
+            Function<String, List<List<String>>> select) {
         try (Jedis jedis = connections.redis(node.ip(), credentials)) {
             NodeIdentity.require(jedis, node.pod(), node.uid());
             for (ClientType type : List.of(ClientType.NORMAL, ClientType.PUBSUB)) {

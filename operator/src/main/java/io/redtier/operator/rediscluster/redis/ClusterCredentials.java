@@ -44,7 +44,15 @@ public record ClusterCredentials(
             String clusterName,
             Optional<String> password,
             Optional<InternalPasswords> internal) {
-        this(namespace, clusterUid, new Names(clusterName, clusterName, Passwords.DEFAULT_USER), password, internal, Transport.PLAIN, "", clusterUid);
+        this(
+                namespace,
+                clusterUid,
+                new Names(clusterName, clusterName, Passwords.DEFAULT_USER),
+                password,
+                internal,
+                Transport.PLAIN,
+                "",
+                clusterUid);
     }
 
     public String clusterName() {
@@ -61,28 +69,12 @@ public record ClusterCredentials(
 
     /** The same with another way to speak. */
     public ClusterCredentials by(Transport other) {
-        return new ClusterCredentials(
-                namespace,
-                clusterUid,
-                names,
-                password,
-                internal,
-                other,
-                keyGeneration,
-                podId);
+        return new ClusterCredentials(namespace, clusterUid, names, password, internal, other, keyGeneration, podId);
     }
 
     /** Returns these credentials for pods that share another ID than the UID of the RedisCluster. */
     public ClusterCredentials withPodId(String id) {
-        return new ClusterCredentials(
-                namespace,
-                clusterUid,
-                names,
-                password,
-                internal,
-                transport,
-                keyGeneration,
-                id);
+        return new ClusterCredentials(namespace, clusterUid, names, password, internal, transport, keyGeneration, id);
     }
 
     /** Returns these credentials with the names that the spec has chosen. */
@@ -101,14 +93,7 @@ public record ClusterCredentials(
     /** The same after a rotation of passwords. */
     public ClusterCredentials rotated(Instant at) {
         return new ClusterCredentials(
-                namespace,
-                clusterUid,
-                names,
-                password,
-                internal,
-                transport,
-                at.getEpochSecond() + "-",
-                podId);
+                namespace, clusterUid, names, password, internal, transport, at.getEpochSecond() + "-", podId);
     }
 
     /** Whether anything is shown to nodes that others must not learn. */

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
@@ -8,6 +7,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
+import io.redtier.operator.rediscluster.tls.TlsFiles;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
-import java.security.cert.X509Certificate;
 import io.redtier.crds.rediscluster.ClientCertificates;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
