@@ -63,6 +63,7 @@ public final class Redtier implements AutoCloseable {
                 settings.meters,
                 settings.time,
                 settings.limitsInMemory);
+        handles.limitNearCaches(settings.nearCacheBytes);
         this.policies = handles.policies();
         this.objectCaches = handles.objectCaches(settings.objectCaches, traced.tracing());
         policies.reportUntrustedProxies(settings.untrustedProxies);
@@ -332,6 +333,13 @@ public final class Redtier implements AutoCloseable {
         @ApiStatus.Internal
         public Builder objectCaches(ObjectCacheSettings given) {
             settings.objectCaches = Objects.requireNonNull(given, "objectCaches");
+            return this;
+        }
+
+        /** Sets the memory that the sidecar's near caches share. Not for applications. */
+        @ApiStatus.Internal
+        public Builder nearCacheBytes(long bytes) {
+            settings.nearCacheBytes = bytes;
             return this;
         }
 

@@ -37,6 +37,7 @@ final class RedtierSettings {
     ObjectMapper json = JsonMapper.builder().findAndAddModules().build();
     Duration commandTimeout = Duration.ofMillis(500);
     int maxConnections = 16;
+    long nearCacheBytes = Long.MAX_VALUE;
     Duration retryFor = Duration.ZERO;
     Time time = Time.system();
     String instanceName = hostName();

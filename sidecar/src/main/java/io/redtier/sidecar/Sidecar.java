@@ -40,6 +40,9 @@ public final class Sidecar implements AutoCloseable {
     /** What bodies may take of the heap: one of as many parts. */
     private static final int BODIES_SHARE = 4;
 
+    /** All near caches together get a quarter of the heap. */
+    private static final int NEAR_CACHES_SHARE = 4;
+
     private final SidecarConfig config;
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final InFlightRequests inFlightRequests = new InFlightRequests(meters);
@@ -80,6 +83,7 @@ public final class Sidecar implements AutoCloseable {
                 .objectMapper(new CBORMapper())
                 // A worker asks for limits and responses at the same time.
                 .maxConnections(2 * WORKERS + 1)
+                .nearCacheBytes(Runtime.getRuntime().maxMemory() / NEAR_CACHES_SHARE)
                 .onPolicyChange(cacheRules::update)
                 .untrustedProxies(untrustedProxies::addresses)
                 // The proxy creates its own spans.

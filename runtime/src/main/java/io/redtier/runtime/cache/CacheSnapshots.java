@@ -139,7 +139,9 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 policy.nearCache().ttl(),
                 servesStale ? policy.onRedisFailure().staleFor() : Duration.ZERO,
                 time::nanoTime,
-                key -> joined.invalidate(name, key));
+                key -> joined.invalidate(name, key),
+                workers.nearCacheBudget());
+        workers.nearCacheBudget().join(near);
         listener = joined;
         member = new InvalidationListener.Member(name, near, generations, tagLog);
         listener.join(member);
@@ -149,6 +151,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
     private void leaveListener() {
         if (listener != null) {
             listener.leave(member);
+            workers.nearCacheBudget().leave(member.near());
             listener = null;
         }
     }

@@ -41,6 +41,7 @@ public final class CacheWorkers implements AutoCloseable {
     private final ScheduledExecutorService renewals;
     private final Map<Place, InvalidationListener> listeners = new ConcurrentHashMap<>();
     private final Map<String, Generations> generations = new ConcurrentHashMap<>();
+    private final NearCacheBudget nearCacheBudget = new NearCacheBudget();
 
     /**
      * @param policies gives the clusters' connections
@@ -77,6 +78,10 @@ public final class CacheWorkers implements AutoCloseable {
     /** Logs once, and reports to the operator, why a cache does not keep values as they are. */
     public void reportAltered(String cache, String reason) {
         notCached.add(cache, reason);
+    }
+
+    public NearCacheBudget nearCacheBudget() {
+        return nearCacheBudget;
     }
 
     public TagLogs tagLogs() {

@@ -2,13 +2,16 @@ package io.redtier.runtime.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.RemovalCause;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Sized;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.tag.EntryTags;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
@@ -21,6 +24,8 @@ final class NearCache<T> {
     private static final int COUNTERS = 1024;
     /** Bytes of a {@link Sized} value that count as one entry. */
     private static final int SHARE = 4096;
+    /** Bytes that an entry takes in addition to its key and its value. */
+    private static final int OVERHEAD = 320;
 
     private final Cache<String, Entry<T>> entries;
     private final Ticker ticker;
@@ -28,6 +33,8 @@ final class NearCache<T> {
     private final long keptNanos;
     private final Consumer<String> others;
     private final AtomicLongArray changes = new AtomicLongArray(COUNTERS);
+    private final NearCacheBudget budget;
+    private final AtomicLong bytes = new AtomicLong();
     private volatile long gaps;
     private volatile boolean enabled;
 
@@ -37,8 +44,15 @@ final class NearCache<T> {
      * @param staleFor   how much longer it is kept for when Redis is unavailable; 0 or above
      * @param others     invalidates a key in the other near caches of this process for the same values
      */
-    NearCache(long maxEntries, Duration ttl, Duration staleFor, Ticker ticker, Consumer<String> others) {
+    NearCache(
+            long maxEntries,
+            Duration ttl,
+            Duration staleFor,
+            Ticker ticker,
+            Consumer<String> others,
+            NearCacheBudget budget) {
         this.others = others;
+        this.budget = budget;
         this.ticker = ticker;
         this.ttlNanos = ttl.toNanos();
         this.keptNanos = ttl.plus(staleFor).toNanos();
@@ -50,7 +64,38 @@ final class NearCache<T> {
                 .ticker(ticker)
                 // Maintenance is short; waking a thread for it would cost each reader more.
                 .executor(Runnable::run)
+                .removalListener((String key, Entry<T> entry, RemovalCause cause) -> count(-size(key, entry)))
                 .build();
+    }
+
+    private static long size(String key, Entry<?> entry) {
+        return OVERHEAD + 2L * key.length() + (entry.hit().value() instanceof Sized sized ? sized.bytes() : 0);
+    }
+
+    private void count(long change) {
+        bytes.addAndGet(change);
+        budget.count(change);
+    }
+
+    private Entry<T> counted(String key, Entry<T> entry) {
+        count(size(key, entry));
+        return entry;
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    /** Removes the value that is least likely to be read again; false if there is none. */
+    boolean evictColdest() {
+        Set<String> coldest =
+                entries.policy().eviction().orElseThrow().coldest(1).keySet();
+        entries.invalidateAll(coldest);
+        return !coldest.isEmpty();
+    }
+
+    void clear() {
+        entries.invalidateAll();
     }
 
     private static int weight(Object value) {
@@ -110,14 +155,17 @@ final class NearCache<T> {
                 .compute(
                         key,
                         (same, present) -> enabled && mark.equals(mark(key))
-                                ? new Entry<>(
-                                        new Lookup<>(read.value(), Lookup.Source.NEAR_HIT),
-                                        read.metadata().generation(),
-                                        read.metadata().tags(),
-                                        mark.gaps(),
-                                        now + Math.min(ttlNanos, nanos(left)),
-                                        now + Math.min(keptNanos, nanos(left)))
+                                ? counted(
+                                        key,
+                                        new Entry<>(
+                                                new Lookup<>(read.value(), Lookup.Source.NEAR_HIT),
+                                                read.metadata().generation(),
+                                                read.metadata().tags(),
+                                                mark.gaps(),
+                                                now + Math.min(ttlNanos, nanos(left)),
+                                                now + Math.min(keptNanos, nanos(left))))
                                 : present);
+        budget.enforce();
     }
 
     /** Saturates instead of overflowing. */

@@ -129,6 +129,10 @@ public final class HandleFactory implements AutoCloseable {
         return policies;
     }
 
+    public void limitNearCaches(long bytes) {
+        cacheWorkers.nearCacheBudget().limitTo(bytes);
+    }
+
     public WorkerRegistry workers() {
         return backgroundTasks.workers;
     }

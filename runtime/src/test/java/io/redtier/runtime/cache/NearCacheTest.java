@@ -15,7 +15,7 @@ class NearCacheTest {
     private final NearCache<String> near = near(Duration.ZERO);
 
     private NearCache<String> near(Duration staleFor) {
-        return new NearCache<>(100, Duration.ofSeconds(30), staleFor, nanos::get, key -> {});
+        return new NearCache<>(100, Duration.ofSeconds(30), staleFor, nanos::get, key -> {}, new NearCacheBudget());
     }
 
     private void pass(Duration time) {
