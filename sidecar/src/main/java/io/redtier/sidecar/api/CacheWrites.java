@@ -53,7 +53,8 @@ final class CacheWrites {
     private void storeLoaded(Call call, CacheEntry policy, CacheLease<RawJson> lease) {
         Future<Boolean> stored = write(call, policy)
                 .compose(write -> call.blocking(() -> lease.tagged(write.tags())
-                        .store(write.value(), write.ttl() == null ? policy.ttl() : write.ttl())))
+                                .store(write.value(), write.ttl() == null ? policy.ttl() : write.ttl()))
+                        .map(done -> done && isCacheable(write, policy)))
                 .recover(failure -> Leases.release(call, lease).transform(released -> Future.failedFuture(failure)));
         call.then(stored, done -> answer(call, done));
     }
@@ -61,15 +62,21 @@ final class CacheWrites {
     private void overwrite(Call call, CacheEntry policy) {
         AsyncCache<RawJson> cache = handles.cache(call.name());
         Future<Boolean> stored = write(call, policy)
-                .compose(write -> call.async(view(cache, write).put(call.key(), write.value())))
-                // The library gives one answer for a value that the policy rejects and for an unavailable Redis.
-                .compose(done -> done
-                        ? Future.succeededFuture(true)
-                        : invalidated(call, cache).map(false))
+                .compose(write -> call.async(view(cache, write).put(call.key(), write.value()))
+                        // The library gives one answer for a value that the policy rejects and for an unavailable
+                        // Redis.
+                        .compose(done -> done
+                                ? Future.succeededFuture(isCacheable(write, policy))
+                                : invalidated(call, cache).map(false)))
                 .recover(failure -> ApiException.isTooLarge(failure)
                         ? invalidated(call, cache).compose(removed -> Future.failedFuture(failure))
                         : Future.failedFuture(failure));
         call.then(stored, done -> answer(call, done));
+    }
+
+    /** Without a negativeTtl, null only removes the cached value. */
+    private static boolean isCacheable(Write write, CacheEntry policy) {
+        return write.value() != null || policy.negativeTtl() != null;
     }
 
     private static AsyncCache<RawJson> view(AsyncCache<RawJson> cache, Write write) {

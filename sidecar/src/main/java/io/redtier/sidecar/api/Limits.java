@@ -50,9 +50,14 @@ final class Limits {
                 .put("allowed", decision.allowed())
                 .put("degraded", decision.degraded())
                 .put("delayMillis", decision.delay().toMillis());
-        decision.limits().stream().findFirst().ifPresent(limit -> json.put("remaining", limit.remaining())
-                .put("retryAfterMillis", limit.retryAfter().toMillis())
-                .put("resetAfterMillis", limit.resetAfter().toMillis()));
+        decision.limits().stream().findFirst().ifPresent(limit -> {
+            json.put("remaining", limit.remaining())
+                    .put("resetAfterMillis", limit.resetAfter().toMillis());
+            // A cost above the capacity never passes, however long the caller waits.
+            if (limit.within() || limit.cost() <= limit.policy().rate().capacity()) {
+                json.put("retryAfterMillis", limit.retryAfter().toMillis());
+            }
+        });
         return json.put("headers", headers);
     }
 }
