@@ -727,6 +727,12 @@ spec:
                       maximum: 100.0
                       minimum: 1.0
                       type: integer
+                    maxDeadLetters:
+                      maximum: 1.0E7
+                      minimum: 1.0
+                      type: integer
+                    paused:
+                      type: boolean
                     visibilityTimeout:
                       default: 30s
                       maxLength: 28
@@ -1103,6 +1109,62 @@ spec:
                 x-kubernetes-list-type: map
               observedGeneration:
                 type: integer
+              queueRequest:
+                properties:
+                  completionTime:
+                    type: string
+                  deadLetters:
+                    items:
+                      properties:
+                        attempts:
+                          type: integer
+                        error:
+                          type: string
+                        id:
+                          type: string
+                        time:
+                          type: string
+                      type: object
+                    type: array
+                  error:
+                    type: string
+                  processed:
+                    type: integer
+                  request:
+                    type: string
+                type: object
+              queues:
+                items:
+                  properties:
+                    dead:
+                      type: integer
+                    delayed:
+                      type: integer
+                    deletedDeadLetters:
+                      type: integer
+                    instancesIgnoringPause:
+                      items:
+                        type: string
+                      type: array
+                    name:
+                      type: string
+                    oldestDueTime:
+                      type: string
+                    paused:
+                      type: boolean
+                    running:
+                      type: integer
+                    stale:
+                      type: boolean
+                    waiting:
+                      type: integer
+                  required:
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               revision:
                 type: string
               subjectUsage:
@@ -1176,6 +1238,26 @@ spec:
                   - cluster
                   type: object
                 type: array
+              writeBehind:
+                items:
+                  properties:
+                    dead:
+                      type: integer
+                    name:
+                      type: string
+                    oldestPendingTime:
+                      type: string
+                    pending:
+                      type: integer
+                    stale:
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
             type: object
         required:
         - spec
@@ -2105,6 +2187,18 @@ spec:
                       maximum: 100.0
                       minimum: 1.0
                       type: integer
+                    maxDeadLetters:
+                      description: 'Number of dead letters that are kept. Above it,
+                        the oldest are deleted, which the status counts. Default:
+                        10000.'
+                      maximum: 1.0E7
+                      minimum: 1.0
+                      type: integer
+                    paused:
+                      description: 'Set to true to let workers start no jobs. Running
+                        jobs finish, and jobs can still be added. kubectl redtier
+                        queue pause and resume change this field. Default: false.'
+                      type: boolean
                     visibilityTimeout:
                       default: 30s
                       description: 'Time without a heartbeat from a worker after which
@@ -2145,8 +2239,9 @@ spec:
                   rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
               reportTopKeys:
                 description: 'Whether the status names the biggest keys and the most
-                  frequently read keys. Set to false if keys contain personal data
-                  or secrets that readers of this policy must not see. Default: true.'
+                  frequently read keys, and shows the IDs and errors of dead letters
+                  on request. Set to false if these contain personal data or secrets
+                  that readers of this policy must not see. Default: true.'
                 type: boolean
               suspend:
                 description: 'Set to true to disable the caches of this policy without
@@ -2636,6 +2731,98 @@ spec:
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
+              queueRequest:
+                description: The answer to the annotation redtier.io/queue, while
+                  a CachePolicy has that annotation.
+                properties:
+                  completionTime:
+                    description: Time at which the request ended (RFC 3339). Absent
+                      while it is in progress.
+                    type: string
+                  deadLetters:
+                    description: Up to 50 dead letters, the newest first. They are
+                      removed with the annotation, or after a minute.
+                    items:
+                      properties:
+                        attempts:
+                          description: Number of attempts.
+                          type: integer
+                        error:
+                          description: 'The start of the error of the last attempt.
+                            Omitted with reportTopKeys: false.'
+                          type: string
+                        id:
+                          description: 'ID of the job. Omitted with reportTopKeys:
+                            false.'
+                          type: string
+                        time:
+                          description: Time at which the job became a dead letter
+                            (RFC 3339).
+                          type: string
+                      type: object
+                    type: array
+                  error:
+                    description: Why the request failed, or why it makes no progress.
+                    type: string
+                  processed:
+                    description: Number of dead letters that were retried or discarded
+                      so far.
+                    type: integer
+                  request:
+                    description: The action, the time and the queue of the request
+                      that this entry answers.
+                    type: string
+                type: object
+              queues:
+                description: The jobs of each queue. The operator reads them from
+                  Redis every 10 s.
+                items:
+                  properties:
+                    dead:
+                      description: Dead letters.
+                      type: integer
+                    delayed:
+                      description: Jobs that are not due yet.
+                      type: integer
+                    deletedDeadLetters:
+                      description: Number of dead letters that were deleted so far
+                        because of maxDeadLetters. Absent if there are none.
+                      type: integer
+                    instancesIgnoringPause:
+                      description: Up to 20 instances whose library or sidecar is
+                        older than version 1.1.0. Their workers keep running jobs
+                        during the pause.
+                      items:
+                        type: string
+                      type: array
+                    name:
+                      description: Name of the queue.
+                      type: string
+                    oldestDueTime:
+                      description: Time since which the oldest waiting job has been
+                        due (RFC 3339). Absent if no job waits.
+                      type: string
+                    paused:
+                      description: True while the published policy pauses the queue.
+                      type: boolean
+                    running:
+                      description: Jobs that workers are running.
+                      type: integer
+                    stale:
+                      description: True while the operator cannot read Redis. The
+                        numbers are then the last known ones.
+                      type: boolean
+                    waiting:
+                      description: 'The backlog: jobs that are due, and that no worker
+                        runs.'
+                      type: integer
+                  required:
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               revision:
                 description: Revision of the first policy document that contains the
                   current version of this policy. If the policy selects several workloads,
@@ -2759,6 +2946,35 @@ spec:
                   - cluster
                   type: object
                 type: array
+              writeBehind:
+                description: The changes of each write-behind cache. The operator
+                  reads them from Redis every 10 s.
+                items:
+                  properties:
+                    dead:
+                      description: Changes that became dead letters.
+                      type: integer
+                    name:
+                      description: Name of the cache.
+                      type: string
+                    oldestPendingTime:
+                      description: Time of the oldest pending change (RFC 3339). Absent
+                        if no change is pending.
+                      type: string
+                    pending:
+                      description: Changes that are not written to the origin yet.
+                      type: integer
+                    stale:
+                      description: True while the operator cannot read Redis. The
+                        numbers are then the last known ones.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
             type: object
         required:
         - spec

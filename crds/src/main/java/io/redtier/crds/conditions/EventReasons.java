@@ -60,6 +60,12 @@ public interface EventReasons {
                 normal("CachesEmptied", "Caches were purged as requested with `redtier.io/empty`.");
         EventReason QUOTA_RESET =
                 normal("QuotaReset", "The usage of a subject was reset as requested with `redtier.io/quota`.");
+        EventReason DEAD_LETTERS_RETRIED =
+                normal("DeadLettersRetried", "Dead letters were retried as requested with `redtier.io/queue`.");
+        EventReason DEAD_LETTERS_DISCARDED =
+                normal("DeadLettersDiscarded", "Dead letters were discarded as requested with `redtier.io/queue`.");
+        EventReason DEAD_LETTERS_DELETED = warning(
+                "DeadLettersDeleted", "A queue exceeded `maxDeadLetters`, so its oldest dead letters were deleted.");
         EventReason POD_EVICTED =
                 normal("PodEvicted", "The operator evicted a pod that was running without its sidecar.");
         EventReason WORKLOAD_POLICY_REMOVED =

@@ -63,7 +63,7 @@ public class CachePolicySpec {
     private Boolean suspend;
 
     @JsonPropertyDescription(
-            "Whether the status names the biggest keys and the most frequently read keys. Set to false if keys contain personal data or secrets that readers of this policy must not see. Default: true.")
+            "Whether the status names the biggest keys and the most frequently read keys, and shows the IDs and errors of dead letters on request. Set to false if these contain personal data or secrets that readers of this policy must not see. Default: true.")
     private Boolean reportTopKeys;
 
     @JsonPropertyDescription(

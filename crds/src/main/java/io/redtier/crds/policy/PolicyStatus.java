@@ -14,7 +14,8 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(
         value = MapLists.class,
-        input = "conditions[type] details[type] documents[kind,name] caches[name] limits[name]")
+        input =
+                "conditions[type] details[type] documents[kind,name] caches[name] limits[name] queues[name] writeBehind[name]")
 @Data
 public class PolicyStatus {
 
@@ -46,6 +47,15 @@ public class PolicyStatus {
 
     @JsonPropertyDescription("Recent metrics of the limits that were used.")
     private List<LimitStatus> limits;
+
+    @JsonPropertyDescription("The jobs of each queue. The operator reads them from Redis every 10 s.")
+    private List<QueueStatus> queues;
+
+    @JsonPropertyDescription("The changes of each write-behind cache. The operator reads them from Redis every 10 s.")
+    private List<WriteBehindStatus> writeBehind;
+
+    @JsonPropertyDescription("The answer to the annotation redtier.io/queue, while a CachePolicy has that annotation.")
+    private QueueRequestStatus queueRequest;
 
     @JsonPropertyDescription("The memory that the keys of this policy use on each Redis, estimated by sampling.")
     private List<PolicyUsageStatus> usage;

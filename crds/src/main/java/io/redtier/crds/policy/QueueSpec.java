@@ -56,4 +56,15 @@ public class QueueSpec {
     @ValidationRule(value = Durations.VALID, message = Durations.VALID_MESSAGE)
     @Default("1h")
     private String keepCompleted;
+
+    @JsonPropertyDescription(
+            "Number of dead letters that are kept. Above it, the oldest are deleted, which the status counts. Default: 10000.")
+    @Min(1)
+    @Max(10_000_000)
+    private Integer maxDeadLetters;
+
+    @JsonPropertyDescription(
+            "Set to true to let workers start no jobs. Running jobs finish, and jobs can still be added. kubectl redtier"
+                    + " queue pause and resume change this field. Default: false.")
+    private Boolean paused;
 }

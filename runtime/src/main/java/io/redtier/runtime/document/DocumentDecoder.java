@@ -28,6 +28,7 @@ final class DocumentDecoder {
     private static final long MAX_REPLICAS = 15;
     private static final long MAX_WORKERS = 1000;
     private static final long MAX_ATTEMPTS = 100;
+    private static final long MAX_DEAD_LETTERS = 10_000_000;
 
     private final List<DocumentError> errors = new ArrayList<>();
     private Set<String> clusterNames = Set.of();
@@ -157,7 +158,9 @@ final class DocumentDecoder {
                 (int) node.integer("maxAttempts", 3L, 1, MAX_ATTEMPTS),
                 new QueueEntry.Backoff(initial, (int) backoff.integer("factor", 2L, 1, 10), max),
                 node.duration("visibilityTimeout", Duration.ofSeconds(30), Duration.ofSeconds(1)),
-                node.duration("keepCompleted", Duration.ofHours(1), Duration.ZERO));
+                node.duration("keepCompleted", Duration.ofHours(1), Duration.ZERO),
+                (int) node.integer("maxDeadLetters", (long) QueueEntry.DEFAULT_MAX_DEAD_LETTERS, 1, MAX_DEAD_LETTERS),
+                node.bool("paused", false));
     }
 
     private LimitEntry limit(DocumentNode node) {

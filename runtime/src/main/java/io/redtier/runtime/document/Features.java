@@ -33,9 +33,24 @@ public final class Features {
     /** A cache of responses lists identity headers. */
     public static final String IDENTITY_HEADERS = "identityHeaders";
 
+    /** A queue keeps another number of dead letters than the default. */
+    public static final String MAX_DEAD_LETTERS = "maxDeadLetters";
+
+    /** A queue is paused. */
+    public static final String PAUSED = "paused";
+
     /** The features that this version implements. */
-    public static final Set<String> SUPPORTED =
-            Set.of(TAGS, JWT, SECRET_KEYS, PLANS, CALENDAR, CONCURRENCY, RESPONSE_COST, IDENTITY_HEADERS);
+    public static final Set<String> SUPPORTED = Set.of(
+            TAGS,
+            JWT,
+            SECRET_KEYS,
+            PLANS,
+            CALENDAR,
+            CONCURRENCY,
+            RESPONSE_COST,
+            IDENTITY_HEADERS,
+            MAX_DEAD_LETTERS,
+            PAUSED);
 
     private Features() {}
 
@@ -59,6 +74,18 @@ public final class Features {
         }
         if (limit.responseCost() != null) {
             used.add(RESPONSE_COST);
+        }
+        return used;
+    }
+
+    /** Returns the features that a queue uses. An instance that lacks one of them ignores the field of that name. */
+    public static SortedSet<String> of(QueueEntry queue) {
+        SortedSet<String> used = new TreeSet<>();
+        if (queue.maxDeadLetters() != QueueEntry.DEFAULT_MAX_DEAD_LETTERS) {
+            used.add(MAX_DEAD_LETTERS);
+        }
+        if (queue.paused()) {
+            used.add(PAUSED);
         }
         return used;
     }

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
  * one subject share a slot, those of different subjects spread. Pure functions.
  */
 public final class KeySchema {
+    /** The number of partitions of a cache's write-behind changes. */
+    public static final int WRITE_BEHIND_PARTITIONS = 8;
+
     private static final Pattern ESCAPED = Pattern.compile("%(25)*7D");
 
     /** Stands before the number of half a character. Unicode gives it to nobody, so that keys hardly hold it. */

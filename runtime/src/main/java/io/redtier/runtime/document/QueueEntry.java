@@ -1,5 +1,6 @@
 package io.redtier.runtime.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 
 /**
@@ -13,6 +14,8 @@ import java.time.Duration;
  * @param backoff           how long a failed job waits for its next attempt
  * @param visibilityTimeout a job is handed out again when its worker was silent for this long; 1 s or more
  * @param keepCompleted     how long a job that is done is remembered; 0: not at all
+ * @param maxDeadLetters    how many dead letters are kept; the oldest are deleted first
+ * @param paused            whether workers start no jobs
  */
 public record QueueEntry(
         String cluster,
@@ -22,7 +25,51 @@ public record QueueEntry(
         int maxAttempts,
         Backoff backoff,
         Duration visibilityTimeout,
-        Duration keepCompleted) {
+        Duration keepCompleted,
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DefaultDeadLetters.class)
+        int maxDeadLetters,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused) {
+
+    /** The default of {@code maxDeadLetters}, and the fixed number of versions before 1.1.0. */
+    public static final int DEFAULT_MAX_DEAD_LETTERS = 10_000;
+
+    /** Creates a queue that is not paused, and keeps the default number of dead letters. */
+    public QueueEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            int workers,
+            int maxAttempts,
+            Backoff backoff,
+            Duration visibilityTimeout,
+            Duration keepCompleted) {
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                workers,
+                maxAttempts,
+                backoff,
+                visibilityTimeout,
+                keepCompleted,
+                DEFAULT_MAX_DEAD_LETTERS,
+                false);
+    }
+
+    /** Jackson omits a value that this filter equals, so existing documents keep their revision. */
+    static final class DefaultDeadLetters {
+        @Override
+        public boolean equals(Object value) {
+            return value instanceof Integer number && number == DEFAULT_MAX_DEAD_LETTERS;
+        }
+
+        @Override
+        public int hashCode() {
+            return DEFAULT_MAX_DEAD_LETTERS;
+        }
+    }
 
     /**
      * Exponential back-off: the nth failure waits for half to all of {@code initial * factor^(n-1)}, at random.

@@ -22,7 +22,7 @@ import java.util.zip.CRC32;
  * @param base  start of all its keys, with the hash tag
  */
 record Partition(RedisConnection redis, String base) {
-    static final int COUNT = 8;
+    static final int COUNT = KeySchema.WRITE_BEHIND_PARTITIONS;
     /** Bytes per round trip, unless a single change is larger, so that it fits into a command timeout. */
     static final int LONGEST_READ = 1 << 20;
 

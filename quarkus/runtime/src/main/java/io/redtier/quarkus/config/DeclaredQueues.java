@@ -46,5 +46,11 @@ public interface DeclaredQueues {
 
         /** How long the id of a completed job is remembered. */
         Optional<String> keepCompleted();
+
+        /** How many dead letters are kept. */
+        Optional<Integer> maxDeadLetters();
+
+        /** Whether workers start no jobs. */
+        Optional<Boolean> paused();
     }
 }
