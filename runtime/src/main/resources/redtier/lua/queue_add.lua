@@ -3,7 +3,7 @@
 --   forgotten already, 5.. one key for each job
 -- ARGV 1 channel that wakes workers, which is also the prefix of the keys, 2 token of this call, then for each job:
 --   payload, delay in ms. The id is read from the job's key, so that 1000 jobs stay below the 3,999 arguments that
---   ElastiCache Serverless accepts. An optional last argument is the W3C traceparent of the span that adds the jobs.
+--   ElastiCache Serverless accepts. Two optional last arguments are the W3C traceparent and tracestate of the caller.
 -- Reply for each job 1 added | 0 there is one of this id already
 -- Safe to repeat with the same token, also when a job has been done meanwhile.
 local now, refusal = queue_time(KEYS[3])
@@ -11,7 +11,7 @@ if not now then
   return refusal
 end
 local some_forgotten = redis.call('EXISTS', KEYS[4]) == 1
-local trace = ARGV[(#KEYS - 4) * 2 + 3]
+local trace, tracestate = ARGV[(#KEYS - 4) * 2 + 3], ARGV[(#KEYS - 4) * 2 + 4]
 local added = {}
 for i = 5, #KEYS do
   local first = (i - 5) * 2 + 3
@@ -28,6 +28,9 @@ for i = 5, #KEYS do
       'state', delay > 0 and 'Delayed' or 'Waiting', 'call', call)
     if trace then
       redis.call('HSET', KEYS[i], 'trace', trace)
+    end
+    if tracestate then
+      redis.call('HSET', KEYS[i], 'tracestate', tracestate)
     end
     if delay > 0 then
       redis.call('HSET', KEYS[i], 'due', due)

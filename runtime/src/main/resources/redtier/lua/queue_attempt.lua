@@ -1,12 +1,13 @@
 -- Stands before each script that begins attempts. Begins the next one of a job that the claim `token` has reserved.
--- `silence` is the visibility timeout in ms, `most` the most attempts, `fresh` whether the job was reserved just now.
--- Returns {attempt, how many attempts do not count, payload, 1 if it may be run or 0 if its last attempt has ended in
--- silence, the job's traceparent if it has one} | 0 it is not the caller's (any more)
+-- `silence` is the visibility timeout in ms, `fresh` whether the job was reserved just now.
+-- Returns {attempt, how many attempts do not count, payload, 1 if it may be run or 0 if that attempt has timed out and the caller
+-- must record its failure, how often a terminating worker has returned it, the job's traceparent and tracestate if it has them}
+-- | 0 it is not the caller's (any more)
 -- Safe to repeat: an attempt that this claim has begun is the same one again.
-local function queue_attempt(ready, leases, key, entry, token, now, silence, most, fresh)
+local function queue_attempt(ready, leases, key, entry, token, now, silence, fresh)
   local lease = entry .. ' ' .. token
-  local payload, attempts, state, claim, spared, trace =
-    unpack(redis.call('HMGET', key, 'payload', 'attempts', 'state', 'claim', 'spared', 'trace'))
+  local payload, attempts, state, claim, spared, terminated, trace, tracestate =
+    unpack(redis.call('HMGET', key, 'payload', 'attempts', 'state', 'claim', 'spared', 'terminated', 'trace', 'tracestate'))
   local begun = false
   if not fresh then
     local reserved = redis.call('ZSCORE', leases, lease)
@@ -24,8 +25,8 @@ local function queue_attempt(ready, leases, key, entry, token, now, silence, mos
     return 0
   end
   attempts, spared = tonumber(attempts), tonumber(spared or 0)
-  if not begun and state == 'Running' and attempts - spared >= tonumber(most) then
-    return {attempts, spared, '', 0}
+  if not begun and state == 'Running' then
+    return {attempts, spared, '', 0, 0}
   end
   if not begun then
     attempts = attempts + 1
@@ -36,5 +37,5 @@ local function queue_attempt(ready, leases, key, entry, token, now, silence, mos
     -- For workers of the first format, who look for silence here.
     redis.call('XCLAIM', ready, 'workers', 'claims', 0, entry, 'JUSTID')
   end
-  return {attempts, spared, payload, 1, trace or nil}
+  return {attempts, spared, payload, 1, tonumber(terminated or 0), trace or nil, trace and tracestate or nil}
 end

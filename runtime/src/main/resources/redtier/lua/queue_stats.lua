@@ -1,6 +1,7 @@
--- Counts the jobs of a queue.
--- KEYS 1 stream of ready jobs, 2 delayed jobs, 3 dead letters
--- Reply {waiting, running, delayed, dead, ms for which the oldest waiting one has been ready}
+-- Counts the jobs of a queue. Only workers move due jobs and end expired leases, so both count as waiting here.
+-- KEYS 1 stream of ready jobs, 2 delayed jobs, 3 dead letters, 4 leases, 5 meta
+-- Reply {waiting, running, delayed, dead, ms for which the oldest waiting one has been due, the time in ms since when or 0,
+--   dead letters that were deleted because of maxDeadLetters}
 local length = redis.call('XLEN', KEYS[1])
 local running, delivered = 0, '0-0'
 if length > 0 then
@@ -11,10 +12,24 @@ if length > 0 then
     end
   end
 end
-local age = 0
+local time = redis.call('TIME')
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local ahead, deleted = unpack(redis.call('HMGET', KEYS[5], 'ahead', 'deleted'))
+ahead = tonumber(ahead or 0)
 local oldest = redis.call('XRANGE', KEYS[1], '(' .. delivered, '+', 'COUNT', 1)[1]
-if oldest then
-  local time = redis.call('TIME')
-  age = time[1] * 1000 + math.floor(time[2] / 1000) - tonumber(string.match(oldest[1], '^%d+'))
+local since = oldest and tonumber(string.match(oldest[1], '^%d+'))
+
+local function overdue(key, most)
+  local count = math.min(most, redis.call('ZCOUNT', key, '-inf', string.format('%.0f', now + ahead)))
+  if count > 0 then
+    local first = math.floor(tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2])) - ahead
+    since = math.min(since or first, first)
+  end
+  return count
 end
-return {length - running, running, redis.call('ZCARD', KEYS[2]), redis.call('ZCARD', KEYS[3]), math.max(0, age)}
+
+local delayed = redis.call('ZCARD', KEYS[2])
+local due = overdue(KEYS[2], delayed)
+running = running - overdue(KEYS[4], running)
+return {length - running + due, running, delayed - due, redis.call('ZCARD', KEYS[3]), math.max(0, now - (since or now)),
+  since or 0, tonumber(deleted or 0)}

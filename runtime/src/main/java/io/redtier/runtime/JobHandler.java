@@ -4,12 +4,13 @@ package io.redtier.runtime;
 @FunctionalInterface
 public interface JobHandler<T> {
     /**
-     * Does one job. To return is to complete it. An exception fails the attempt: the job is tried again after the
-     * policy's {@code backoff}, and after {@code maxAttempts} it is a dead letter with the error. The thread is
-     * interrupted when the job has taken longer than {@code visibilityTimeout} without a sign of life, or the workers
-     * are closed.
+     * Runs one job. Returning completes the job. An exception fails the attempt: the job is retried after the policy's
+     * {@code backoff}, and becomes a dead letter after {@code maxAttempts}. The thread is interrupted if the job reports no
+     * progress for {@code visibilityTimeout}, or if the workers are closed.
      *
-     * @throws Exception for whatever reason
+     * @throws RetryLaterException to delay the job without using an attempt
+     * @throws DoNotRetryException to make the job a dead letter immediately
+     * @throws Exception           to fail the attempt
      */
     void handle(Job<? extends T> job) throws Exception;
 }

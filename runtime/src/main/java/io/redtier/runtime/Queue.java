@@ -44,6 +44,15 @@ public interface Queue<T> {
     /** What became of a job; empty if it is unknown, or forgotten since {@code keepCompleted} is over. */
     Optional<JobInfo<T>> job(String id);
 
+    /**
+     * Deletes a job that is waiting or delayed, also between two attempts. Its ID is then free again.
+     *
+     * @return false if the job is unknown, running, completed or a dead letter
+     */
+    default boolean cancel(String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not cancel jobs");
+    }
+
     /** Jobs that have failed for good, the newest first: {@code count} of them (1 to 1000), {@code skip} left out. */
     List<JobInfo<T>> dead(int skip, int count);
 

@@ -5,10 +5,10 @@ import java.time.Duration;
 /**
  * The number of jobs of a queue by state.
  *
- * @param waiting   ready to run
+ * @param waiting   due, and not being run by a worker
  * @param running   running
  * @param delayed   not due yet
- * @param dead      failed for good; the newest 10000 are kept
+ * @param dead      dead letters; the policy's {@code maxDeadLetters} are kept
  * @param oldestAge how long the oldest waiting job has been ready; 0 if none waits
  */
 public record QueueStats(long waiting, long running, long delayed, long dead, Duration oldestAge) {}

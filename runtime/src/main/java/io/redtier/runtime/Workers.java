@@ -10,8 +10,8 @@ public interface Workers extends AutoCloseable {
     /**
      * Takes no further jobs and waits for those that are being done. What is not done then is interrupted, and so
      * is a job that stays silent for {@code visibilityTimeout}. If the handler ends within three seconds more, the job
-     * is given back: it is redelivered immediately, and this attempt does not count for {@code maxAttempts}. Else it is
-     * handed out again after {@code visibilityTimeout}.
+     * is given back: it is redelivered immediately, and this attempt does not count for {@code maxAttempts}, at most five
+     * times for each job. Otherwise, the attempt fails after {@code visibilityTimeout}.
      *
      * @param patience how long to wait
      * @return whether all were done in time

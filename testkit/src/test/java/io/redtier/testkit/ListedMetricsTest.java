@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redtier.runtime.LockHandle;
+import io.redtier.runtime.QueueStats;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Workers;
 import io.redtier.runtime.WriteBehind;
@@ -34,6 +35,7 @@ class ListedMetricsTest {
 
     private static final Pattern NAME = Pattern.compile("redtier_[a-z_]+");
 
+    private static final QueueStats EMPTY = new QueueStats(0, 0, 0, 0, Duration.ZERO);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** Others see to them: it takes replicas, a lost worker, a flood, a token issuer or a forged document, and one is the sidecar's. */
@@ -43,6 +45,7 @@ class ListedMetricsTest {
             "redtier_limit_tokens_cached",
             "redtier_limit_tokens_total",
             "redtier_queue_lost_total",
+            "redtier_queue_dead_letters_deleted_total",
             "redtier_ratelimit_checks_total",
             "redtier_redis_reads_total",
             "redtier_sidecar_open_requests",
@@ -113,8 +116,7 @@ class ListedMetricsTest {
         try (Workers workers = redtier.queue("mail", String.class).work(job -> {})) {
             await("the mail is sent")
                     .atMost(PATIENCE)
-                    .until(() -> workers.running() == 0
-                            && redtier.queue("mail", String.class).stats().waiting() == 0);
+                    .until(() -> redtier.queue("mail", String.class).stats().equals(EMPTY) && workers.running() == 0);
         }
         redtier.limiter().charge(redtier.limiter().check("orders", "bob", 1), 2);
         kit.stopRedis();

@@ -5,8 +5,10 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Holds a lock until it is released, and renews its lease. The lease ends at a deadline of this process' monotonic
  * clock, which each renewal moves.
  */
-final class Lease implements LockHandle {
+final class Lease implements LockHandle, ManualLease {
     private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -40,13 +42,18 @@ final class Lease implements LockHandle {
         boolean release(LockKey lock, String owner);
     }
 
+    /** Releases a lock in Redis, as {@link Issuer#release} does. */
+    private interface Release {
+        boolean release(LockKey lock, String owner);
+    }
+
     private final Issuer issuer;
     private final long acquiredAt;
     private final LockMeters meters;
     private final Time time;
     private final LockMaintenance maintenance;
     private final OrphanedLockOwners orphans;
-    /** Changed only by the maintenance, one call at a time. */
+    /** Changes are guarded by this. */
     private volatile ProcessLock held;
 
     private volatile State state = State.HELD;
@@ -134,8 +141,7 @@ final class Lease implements LockHandle {
             if (state != State.HELD) {
                 return -1;
             }
-            held = held.confirmed(startedAt);
-            lock.noteHeld(held.policy().lease());
+            confirm(lock, startedAt);
             Optional<LockKey> newLocation = issuer.newLocation(held);
             if (newLocation.isPresent()) {
                 maintenance.add(newLocation.get().redis(), 0, new Relocation(newLocation.get(), this));
@@ -174,7 +180,9 @@ final class Lease implements LockHandle {
                 lose("another process acquired it in its new location");
             } else {
                 LockKey previous = held.lock();
-                held = held.moved(lock, startedAt);
+                synchronized (Lease.this) {
+                    held = held.moved(lock, startedAt);
+                }
                 if (state == State.HELD) {
                     keepPrevious(previous, third());
                     start(new Renewal(lock), third());
@@ -184,6 +192,38 @@ final class Lease implements LockHandle {
                 }
             }
             return -1;
+        }
+    }
+
+    private synchronized void confirm(LockKey lock, long sentAt) {
+        if (held.lock().equals(lock) && sentAt - held.confirmed() > 0) {
+            held = held.confirmed(sentAt);
+        }
+        lock.noteHeld(held.policy().lease());
+    }
+
+    @Override
+    public Duration remaining() {
+        return Duration.ofNanos(state == State.HELD ? Math.max(0, held.deadline() - time.nanoTime()) : 0);
+    }
+
+    @Override
+    public void renew() {
+        ProcessLock before = held;
+        if (!checkHeld()
+                || !before.previous().isEmpty()
+                || issuer.newLocation(before).isPresent()) {
+            return;
+        }
+        long sentAt = time.nanoTime();
+        ScriptCall call =
+                before.lock().renewCall(before.owner(), before.policy().lease());
+        if (!isOne(before.lock().redis().eval(call, RedisConnection.Repeat.SAFE))) {
+            lose("another owner holds it in Redis");
+        } else if (state == State.LOST) {
+            orphans.add(before.lock(), before.owner());
+        } else {
+            confirm(before.lock(), sentAt);
         }
     }
 
@@ -276,6 +316,15 @@ final class Lease implements LockHandle {
 
     @Override
     public void close() {
+        release(issuer::release);
+    }
+
+    @Override
+    public void release() {
+        release(orphans::releaseEventually);
+    }
+
+    private void release(Release inRedis) {
         synchronized (this) {
             if (state != State.HELD) {
                 return;
@@ -294,8 +343,8 @@ final class Lease implements LockHandle {
         if (last.isPassable(now) && issuer.pass(last.passed())) {
             return;
         }
-        last.previous().forEach(previous -> issuer.release(previous, last.owner()));
-        if (!issuer.release(last.lock(), last.owner()) && now - last.deadline() > 0) {
+        last.previous().forEach(previous -> inRedis.release(previous, last.owner()));
+        if (!inRedis.release(last.lock(), last.owner()) && now - last.deadline() > 0) {
             LOG.warn("the lock {} expired before it was released; its lease may be too short", key());
         }
     }

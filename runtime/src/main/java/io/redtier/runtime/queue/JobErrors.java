@@ -1,5 +1,7 @@
 package io.redtier.runtime.queue;
 
+import io.redtier.runtime.DoNotRetryException;
+import io.redtier.runtime.RetryLaterException;
 import io.redtier.runtime.json.UnreadableData;
 import java.time.Duration;
 
@@ -18,8 +20,8 @@ final class JobErrors {
         CLOSED
     }
 
-    /** @param exhausted whether the job failed without being run */
-    static String describe(Throwable error, Stop stop, boolean exhausted, Duration visibilityTimeout) {
+    /** @param timedOut whether the attempt ran in another worker */
+    static String describe(Throwable error, Stop stop, boolean timedOut, Duration visibilityTimeout) {
         if (stop == Stop.SILENT) {
             return "it took longer than visibilityTimeout " + visibilityTimeout
                     + " without a sign of life; call progress or extend, or raise visibilityTimeout";
@@ -30,7 +32,11 @@ final class JobErrors {
         if (error instanceof UnreadablePayload) {
             return UnreadableData.expired(error.getMessage());
         }
-        String text = exhausted ? error.getMessage() : describe(error);
+        boolean isReason = timedOut
+                || error instanceof RetryLaterException
+                || error instanceof DoNotRetryException
+                || error instanceof WorkerTerminatingException;
+        String text = isReason ? error.getMessage() : describe(error);
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;
     }
 

@@ -7,12 +7,15 @@ import io.redtier.runtime.queue.StreamQueue.Site;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Claims jobs for one process in two steps: it reserves them, then begins as many as fit in a reply. After a lost
  * reply, or without a free thread, the next call continues from there, so that no attempt is wasted. Not thread-safe.
  */
 final class JobReservation {
+    private static final long LARGEST_REPLY = 2L * QueueStore.MAX_BYTES;
+
     private final Deque<Reserved> reserved = new ArrayDeque<>();
     private Site site;
     /** Token of a claim whose reply was lost; else empty. */
@@ -40,17 +43,29 @@ final class JobReservation {
         return reservation;
     }
 
-    /** Begins what is reserved. */
-    void begin(Starter starter) {
-        while (!reserved.isEmpty()) {
-            // Before the call, since Redis starts the timeout later.
-            long before = System.nanoTime();
-            for (Claimed job : site.store().begin(site.policy(), List.copyOf(reserved))) {
-                if (job != null) {
-                    starter.start(site, job, before);
-                }
-                reserved.remove();
+    boolean isEmpty() {
+        return reserved.isEmpty();
+    }
+
+    /** Begins what is reserved, as far as the memory allows. The other jobs use no attempt if their reservation expires. */
+    void begin(Starter starter, JobMemory memory, BooleanSupplier idle) {
+        while (!reserved.isEmpty() && memory.tryClaim(LARGEST_REPLY, idle.getAsBoolean())) {
+            try {
+                beginSome(starter);
+            } finally {
+                memory.fetched(LARGEST_REPLY);
             }
+        }
+    }
+
+    private void beginSome(Starter starter) {
+        // Before the call, since Redis starts the timeout later.
+        long before = System.nanoTime();
+        for (Claimed job : site.store().begin(site.policy(), List.copyOf(reserved))) {
+            if (job != null) {
+                starter.start(site, job, before);
+            }
+            reserved.remove();
         }
     }
 }

@@ -2,7 +2,6 @@ package io.redtier.runtime.queue;
 
 import io.redtier.runtime.Job;
 import io.redtier.runtime.JobEvent;
-import io.redtier.runtime.JobHandler;
 import io.redtier.runtime.JobLostException;
 import io.redtier.runtime.JobReturnedException;
 import io.redtier.runtime.queue.JobErrors.Stop;
@@ -11,7 +10,6 @@ import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.thread.Sleep;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,18 +28,12 @@ final class JobRun<T> {
 
     private static final String END = "the result of";
 
-    private final String queue;
+    private final QueueWork<T> work;
     private final Site site;
     private final Claimed claimed;
-    private final JobCodec<T> codec;
-    private final JobHandler<? super T> handler;
-    private final QueueMeters meters;
     private final NextJobs nextJobs;
     /** Brings the next job with the end of this one; null: none is known. */
     private NextJobs.Turn turn;
-
-    /** Whether the job has waited too long for an instance that can read it. */
-    private boolean expired;
 
     private volatile long deadline;
     private volatile int progress;
@@ -53,62 +45,60 @@ final class JobRun<T> {
     private volatile boolean abandoned;
 
     /** @param before {@link System#nanoTime} before the job was claimed */
-    JobRun(
-            String queue,
-            Site site,
-            Claimed claimed,
-            long before,
-            JobCodec<T> codec,
-            JobHandler<? super T> handler,
-            QueueMeters meters,
-            NextJobs nextJobs) {
-        this.queue = queue;
+    JobRun(QueueWork<T> work, Site site, Claimed claimed, long before, NextJobs nextJobs) {
+        this.work = work;
         this.site = site;
         this.claimed = claimed;
-        this.codec = codec;
-        this.handler = handler;
-        this.meters = meters;
         this.nextJobs = nextJobs;
         prolong(before);
+    }
+
+    long bytes() {
+        return claimed.bytes();
     }
 
     /** Runs the job; returns the turn with the next job for this thread, or null. */
     NextJobs.Turn run() {
         long started = System.nanoTime();
-        Throwable error = claimed.exhausted()
+        Throwable error = claimed.timedOut()
                 ? new IOException("its worker died, or was silent for longer than visibilityTimeout")
                 : handle();
-        if (error instanceof UnreadablePayload && persist(END, () -> giveBack(error.getMessage())) && !expired) {
-            meters.unreadable(System.nanoTime() - started);
+        if (error != null) {
+            AttemptRecorder recorder = new AttemptRecorder(work, site, claimed, progress, System.nanoTime() - started);
+            Stop stop = stopped();
+            if (!persist(END, () -> recorder.record(error, stop)) && !claimed.timedOut()) {
+                reportLost();
+            }
             return null;
         }
-        if (error instanceof JobReturnedException && !wasSilent()) {
-            persist(END, () -> ReturnedJobs.giveBack(site.store(), claimed));
-            return null;
+        JobMemory memory = work.intake().memory();
+        boolean prefetches = work.intake().open().getAsBoolean() && memory.tryPrefetch(QueueStore.MAX_BYTES);
+        try {
+            if (!complete(prefetches)) {
+                reportLost();
+                return null;
+            }
+            work.meters().ended(JobEvent.Type.Completed, System.nanoTime() - started);
+            if (turn == null || !persist("the start of the job after", this::beginNext) || turn.next() == null) {
+                return null;
+            }
+            memory.hold(turn.next().bytes() - bytes());
+            return turn;
+        } finally {
+            memory.fetched(prefetches ? QueueStore.MAX_BYTES : 0);
         }
-        JobEvent.Type result = error instanceof UnreadablePayload && !expired ? null : finish(error);
-        if (result == null) {
-            meters.lost();
-            LOG.warn(
-                    "job {} of queue \"{}\" finished after it had been reassigned to another worker",
-                    claimed.id(),
-                    queue);
-            return null;
-        }
-        meters.ended(result, System.nanoTime() - started);
-        return turn != null && persist("the start of the job after", this::beginNext) && turn.next() != null
-                ? turn
-                : null;
     }
 
-    private synchronized boolean wasSilent() {
-        return stopped == Stop.SILENT;
+    private void reportLost() {
+        work.meters().lost();
+        LOG.warn(
+                "job {} of queue \"{}\" finished after it had been reassigned to another worker",
+                claimed.id(),
+                work.queue());
     }
 
-    private boolean giveBack(String reason) {
-        UnreadableJobs.Outcome outcome = codec.unreadable().giveBack(site.store(), claimed, reason);
-        expired = outcome == UnreadableJobs.Outcome.EXPIRED;
-        return outcome != UnreadableJobs.Outcome.LOST;
+    private synchronized Stop stopped() {
+        return stopped;
     }
 
     private boolean beginNext() {
@@ -119,14 +109,14 @@ final class JobRun<T> {
     /** Calls the handler; returns its error, or null. */
     private Throwable handle() {
         try {
-            T payload = codec.decodeForHandler(claimed.payload());
+            T payload = work.codec().decodeForHandler(claimed.payload());
             synchronized (this) {
                 if (stopped != Stop.NONE) {
                     return new JobReturnedException("its worker was stopped before the handler started");
                 }
                 handling = Thread.currentThread();
             }
-            handler.handle(new Handle(payload));
+            work.handler().handle(new Handle(payload));
             return null;
         } catch (Throwable e) {
             // Errors, too, fail only this job; the worker goes on.
@@ -140,59 +130,17 @@ final class JobRun<T> {
         }
     }
 
-    /** Reports the end to Redis; null if another worker has the job. */
-    private JobEvent.Type finish(Throwable error) {
-        Stop stop;
-        synchronized (this) {
-            stop = stopped;
-        }
-        if (error == null) {
-            return complete() ? JobEvent.Type.Completed : null;
-        }
-        // A job that is returned on close has not failed.
-        boolean spared = stop == Stop.CLOSED;
-        boolean last = !spared && (expired || claimed.counted() >= site.policy().maxAttempts());
-        JobEvent.Type result = last ? JobEvent.Type.Dead : JobEvent.Type.Failed;
-        if (!persist(END, () -> fail(error, stop, spared, result))) {
-            return null;
-        }
-        LOG.warn(
-                "attempt {} of job {} of queue \"{}\" {}: {}",
-                claimed.attempt(),
-                claimed.id(),
-                queue,
-                last ? "failed permanently" : spared ? "was returned to the queue" : "failed",
-                JobErrors.describe(
-                        error, stop, claimed.exhausted(), site.policy().visibilityTimeout()));
-        LOG.debug("job {} failed with this error", claimed.id(), error);
-        return result;
-    }
-
-    private boolean complete() {
+    private boolean complete(boolean prefetches) {
         Duration keep = site.policy().keepCompleted();
         try {
-            turn = nextJobs.turn(site.store());
+            turn = prefetches ? nextJobs.turn(site.store()) : null;
             if (turn != null) {
-                return turn.complete(claimed, keep, event(JobEvent.Type.Completed, null));
+                return turn.complete(claimed, keep, event(JobEvent.Type.Completed));
             }
         } catch (RuntimeException | Error e) {
             LOG.debug("could not record the completion of job {}, retrying", claimed.id(), e);
         }
-        return persist(END, () -> site.store().complete(claimed, keep, event(JobEvent.Type.Completed, null)));
-    }
-
-    private boolean fail(Throwable error, Stop stop, boolean spared, JobEvent.Type result) {
-        String text = JobErrors.describe(
-                error, stop, claimed.exhausted(), site.policy().visibilityTimeout());
-        Duration delay = result == JobEvent.Type.Dead ? null : spared ? Duration.ZERO : delay();
-        return site.store().fail(claimed, text, delay, spared, event(result, text));
-    }
-
-    private Duration delay() {
-        return RetryDelay.after(
-                claimed.counted(),
-                site.policy().backoff(),
-                ThreadLocalRandom.current().nextDouble());
+        return persist(END, () -> site.store().complete(claimed, keep, event(JobEvent.Type.Completed)));
     }
 
     /**
@@ -214,7 +162,7 @@ final class JobRun<T> {
                             "{} job {} of queue \"{}\" could not be recorded in Redis: {}",
                             what,
                             claimed.id(),
-                            queue,
+                            work.queue(),
                             e.getMessage());
                     return false;
                 }
@@ -222,9 +170,9 @@ final class JobRun<T> {
         }
     }
 
-    private byte[] event(JobEvent.Type type, String error) {
+    private byte[] event(JobEvent.Type type) {
         String result = type == JobEvent.Type.Completed ? resultJson : null;
-        return JobEvents.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, error, result));
+        return JobEvents.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, null, result));
     }
 
     private void prolong(long since) {
@@ -237,7 +185,7 @@ final class JobRun<T> {
     }
 
     void interruptIfSilent() {
-        if (System.nanoTime() - deadline >= 0) {
+        if (System.nanoTime() - deadline >= 0 && !work.intake().handlerTimesOut()) {
             interrupt(Stop.SILENT);
         }
     }
@@ -261,7 +209,7 @@ final class JobRun<T> {
     }
 
     private synchronized void interrupt(Stop reason) {
-        if (stopped == Stop.NONE && !claimed.exhausted()) {
+        if (stopped == Stop.NONE && !claimed.timedOut()) {
             stopped = reason;
             if (handling != null) {
                 handling.interrupt();
@@ -270,7 +218,7 @@ final class JobRun<T> {
     }
 
     /** The job as the handler sees it. */
-    private final class Handle implements Job<T>, JobSpans.Linked {
+    private final class Handle implements Job<T>, RunningJob {
         private final T payload;
 
         Handle(T payload) {
@@ -283,8 +231,13 @@ final class JobRun<T> {
         }
 
         @Override
-        public String traceParent() {
-            return claimed.traceParent();
+        public JobTrace trace() {
+            return claimed.trace();
+        }
+
+        @Override
+        public Duration visibilityTimeout() {
+            return site.policy().visibilityTimeout();
         }
 
         @Override
@@ -313,14 +266,14 @@ final class JobRun<T> {
 
         @Override
         public void result(Object result) {
-            resultJson = codec.encodeResult(result);
+            resultJson = work.codec().encodeResult(result);
         }
 
         private void extend(Integer percent) {
             long before = System.nanoTime();
             if (!site.store()
-                    .extend(claimed, site.policy().visibilityTimeout(), percent, event(JobEvent.Type.Progress, null))) {
-                throw new JobLostException(queue, claimed.id());
+                    .extend(claimed, site.policy().visibilityTimeout(), percent, event(JobEvent.Type.Progress))) {
+                throw new JobLostException(work.queue(), claimed.id());
             }
             prolong(before);
         }

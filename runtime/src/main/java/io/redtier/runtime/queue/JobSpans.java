@@ -10,19 +10,20 @@ import java.util.function.Function;
 /** Traces how jobs are added to one queue and processed. IDs are not recorded, because they are the application's keys. */
 record JobSpans(String queue, Tracing tracing) {
 
-    /** A running job that knows the span that added it. */
-    interface Linked {
-        /** Returns the W3C {@code traceparent}, or null if the job was not added in a sampled trace. */
-        String traceParent();
-    }
-
-    /** @param add gets the {@code traceparent} to store with the jobs, or null */
-    <R> R send(int jobs, Function<String, R> add) {
+    /**
+     * @param caller the context of a caller in another process, which is stored unchanged if tracing is off
+     * @param add    gets the context to store with the jobs
+     */
+    <R> R send(int jobs, JobTrace caller, Function<JobTrace, R> add) {
+        if (tracing.equals(Tracing.NONE)) {
+            return add.apply(caller);
+        }
         TraceSpan span = tracing.current().child(Operation.JOB_SEND, queue);
         if (jobs != 1) {
             span.set("messaging.batch.message_count", jobs);
         }
-        return TracedCalls.call(span, () -> add.apply(span.traceParent()), (same, added) -> {});
+        return TracedCalls.call(
+                span, () -> add.apply(new JobTrace(span.traceParent(), caller.state())), (same, added) -> {});
     }
 
     /** Returns a handler that runs each attempt in a span. */
@@ -31,7 +32,7 @@ record JobSpans(String queue, Tracing tracing) {
             return handler;
         }
         return job -> {
-            TraceSpan span = tracing.startJob(queue, ((Linked) job).traceParent());
+            TraceSpan span = tracing.startJob(queue, ((RunningJob) job).trace().parent());
             span.set("redtier.job.attempt", job.attempt());
             TracedCalls.within(span, () -> {
                 handler.handle(job);

@@ -157,7 +157,6 @@ final class NextJobs {
             arguments.add(bytes(token));
             arguments.add(bytes(QueueStore.reservation(silence).toMillis()));
             arguments.add(bytes(silence.toMillis()));
-            arguments.add(bytes(from.policy().maxAttempts()));
             arguments.add(bytes(told(from)));
             reserved.forEach(one -> arguments.add(bytes(one.entry())));
             return arguments;

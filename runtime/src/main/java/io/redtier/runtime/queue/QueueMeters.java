@@ -31,6 +31,15 @@ public final class QueueMeters {
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 
+    void postponed(long nanos) {
+        registry.timer("redtier.queue.jobs", "queue", queue, "result", "delayed")
+                .record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    void deletedDeadLetter() {
+        registry.counter("redtier.queue.dead.letters.deleted", "queue", queue).increment();
+    }
+
     void lost() {
         registry.counter("redtier.queue.lost", "queue", queue).increment();
     }

@@ -15,6 +15,8 @@ import io.redtier.runtime.redis.Subscription.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +28,6 @@ import java.util.stream.Stream;
  */
 record QueueStore(RedisConnection redis, QueueKeys keys) {
     static final String WORK = "work";
-    private static final int MAX_DEAD = 10_000;
     /** Bytes of payloads per reply; the rest comes with the next one. */
     static final int MAX_BYTES = 1 << 20;
     /** Longest time between claim and begin of a job. Longer than any call takes. */
@@ -40,7 +41,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     private static final Script COMPLETE = timed("queue_end", "queue_complete");
     private static final Script FAIL = timed("queue_fail");
     private static final Script EXTEND = timed("queue_extend");
-    private static final Script DEAD = Script.load("queue_dead");
+    private static final Script DEAD = Script.load("queue_remove_dead", "queue_dead");
+    private static final Script CANCEL = timed("queue_cancel");
     private static final Script STATS = Script.load("queue_stats");
 
     private static Script timed(String... names) {
@@ -77,10 +79,22 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
      * A claimed job.
      *
      * @param spared    attempts that do not count
-     * @param exhausted whether its last attempt timed out, so that it must not run again
-     * @param traceParent the span that added it, or null
+     * @param timedOut  whether that attempt has timed out in another worker, so that only its failure is to be recorded
+     * @param terminated how often the job was returned because its worker terminated, apart from {@code spared}
      */
-    record Claimed(Reserved reserved, int attempt, int spared, byte[] payload, boolean exhausted, String traceParent) {
+    record Claimed(
+            Reserved reserved,
+            int attempt,
+            int spared,
+            byte[] payload,
+            boolean timedOut,
+            int terminated,
+            JobTrace trace) {
+        /** Returns what the job counts in the {@link JobMemory}. */
+        long bytes() {
+            return (long) payload.length + JobMemory.OVERHEAD;
+        }
+
         String id() {
             return reserved.id();
         }
@@ -99,12 +113,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
         return new Topic(redis, keys.events());
     }
 
-    /**
-     * Adds jobs; returns for each whether it was new.
-     *
-     * @param traceParent the span that adds them, or null
-     */
-    List<Boolean> add(List<Sent> jobs, String traceParent) {
+    /** Adds jobs; returns for each whether it was new. */
+    List<Boolean> add(List<Sent> jobs, JobTrace trace) {
         List<String> named = new ArrayList<>(List.of(keys.ready(), keys.delayed(), keys.meta(), keys.forgotten()));
         List<byte[]> arguments = new ArrayList<>(List.of(bytes(keys.base()), bytes(Tokens.next())));
         for (Sent job : jobs) {
@@ -112,9 +122,7 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
             arguments.add(job.payload());
             arguments.add(bytes(job.delay().toMillis()));
         }
-        if (traceParent != null) {
-            arguments.add(bytes(traceParent));
-        }
+        Stream.of(trace.parent(), trace.state()).filter(Objects::nonNull).forEach(text -> arguments.add(bytes(text)));
         return ((List<?>) redis.eval(ADD, named, arguments, Repeat.PATIENT))
                 .stream().map(ScriptValues::isOne).toList();
     }
@@ -168,10 +176,7 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     List<Claimed> begin(QueueEntry policy, List<Reserved> jobs) {
         List<String> named = new ArrayList<>(List.of(keys.ready(), keys.leases(), keys.meta()));
         List<byte[]> arguments = new ArrayList<>(List.of(
-                bytes(jobs.get(0).token()),
-                bytes(policy.visibilityTimeout().toMillis()),
-                bytes(policy.maxAttempts()),
-                bytes(MAX_BYTES)));
+                bytes(jobs.get(0).token()), bytes(policy.visibilityTimeout().toMillis()), bytes(MAX_BYTES)));
         for (Reserved job : jobs) {
             named.add(keys.job(job.id()));
             arguments.add(bytes(job.entry()));
@@ -191,7 +196,10 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                 Math.toIntExact((Long) job.get(1)),
                 (byte[]) job.get(2),
                 !isOne(job.get(3)),
-                job.size() > 4 ? text(job.get(4)) : null);
+                Math.toIntExact((Long) job.get(4)),
+                job.size() > 5
+                        ? new JobTrace(text(job.get(5)), job.size() > 6 ? text(job.get(6)) : null)
+                        : JobTrace.NONE);
     }
 
     /** False if another worker has it. */
@@ -219,13 +227,21 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     }
 
     /**
-     * Notes that an attempt has failed. More round trips if there are too many dead letters.
+     * Notes that an attempt has failed.
      *
      * @param delay  until the next attempt; null: there is none
      * @param spared whether this one does not count
+     * @param surplus gets the IDs of the oldest dead letters above {@code maxDead}
      * @return false if another worker has it
      */
-    boolean fail(Claimed job, String error, Duration delay, boolean spared, byte[] event) {
+    boolean fail(
+            Claimed job,
+            String error,
+            Duration delay,
+            boolean spared,
+            byte[] event,
+            int maxDead,
+            Consumer<String> surplus) {
         List<?> reply = (List<?>) redis.eval(
                 FAIL,
                 List.of(keys.ready(), keys.leases(), keys.meta(), keys.delayed(), keys.dead(), keys.job(job.id())),
@@ -240,9 +256,9 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                         bytes(keys.events()),
                         event,
                         bytes(keys.base()),
-                        bytes(MAX_DEAD)),
+                        bytes(maxDead)),
                 Repeat.PATIENT);
-        reply.subList(1, reply.size()).forEach(oldest -> takeDead(text(oldest), false));
+        reply.subList(1, reply.size()).forEach(oldest -> surplus.accept(text(oldest)));
         return isOne(reply.get(0));
     }
 
@@ -270,9 +286,31 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                 Repeat.UNSAFE));
     }
 
+    /** Deletes a dead letter, and counts that in Redis; false if it is none. */
+    boolean deleteSurplus(String id) {
+        return isOne(redis.eval(
+                DEAD,
+                List.of(keys.ready(), keys.dead(), keys.job(id), keys.meta()),
+                List.of(bytes(id), bytes(0), bytes(keys.base())),
+                Repeat.UNSAFE));
+    }
+
+    /** Deletes a waiting or delayed job; false if it is neither. Can take one round trip for each 1000 waiting jobs. */
+    boolean cancel(String id) {
+        List<String> named = List.of(keys.ready(), keys.delayed(), keys.meta(), keys.job(id));
+        Object reply = bytes("");
+        while (reply instanceof byte[] cursor) {
+            reply = redis.eval(CANCEL, named, List.of(bytes(id), cursor), Repeat.UNSAFE);
+        }
+        return isOne(reply);
+    }
+
     QueueStats stats() {
-        List<?> reply = (List<?>)
-                redis.eval(STATS, List.of(keys.ready(), keys.delayed(), keys.dead()), List.of(), Repeat.PATIENT);
+        List<?> reply = (List<?>) redis.eval(
+                STATS,
+                List.of(keys.ready(), keys.delayed(), keys.dead(), keys.leases(), keys.meta()),
+                List.of(),
+                Repeat.PATIENT);
         return new QueueStats(
                 (Long) reply.get(0),
                 (Long) reply.get(1),

@@ -85,10 +85,15 @@ public final class StreamQueue<T> implements Queue<T> {
 
     @Override
     public List<Added> addAll(Collection<? extends NewJob<? extends T>> jobs) {
-        return spans.send(jobs.size(), traceParent -> addAll(jobs, traceParent));
+        return addAll(jobs, JobTrace.NONE);
     }
 
-    private List<Added> addAll(Collection<? extends NewJob<? extends T>> jobs, String traceParent) {
+    /** Adds jobs for a caller of the local API. */
+    public List<Added> addAll(Collection<? extends NewJob<? extends T>> jobs, JobTrace caller) {
+        return spans.send(jobs.size(), caller, trace -> addInChunks(jobs, trace));
+    }
+
+    private List<Added> addInChunks(Collection<? extends NewJob<? extends T>> jobs, JobTrace trace) {
         QueueStore store = store();
         List<Sent> all = jobs.stream().map(codec::encode).toList();
         List<Added> added = new ArrayList<>(all.size());
@@ -96,21 +101,21 @@ public final class StreamQueue<T> implements Queue<T> {
         long bytes = 0;
         for (Sent job : all) {
             if (chunk.size() == MOST_JOBS || bytes + job.payload().length > MOST_BYTES) {
-                send(store, chunk, traceParent, added);
+                send(store, chunk, trace, added);
                 bytes = 0;
             }
             chunk.add(job);
             bytes += job.payload().length;
         }
-        send(store, chunk, traceParent, added);
+        send(store, chunk, trace, added);
         return added;
     }
 
-    private static void send(QueueStore store, List<Sent> chunk, String traceParent, List<Added> added) {
+    private static void send(QueueStore store, List<Sent> chunk, JobTrace trace, List<Added> added) {
         if (chunk.isEmpty()) {
             return;
         }
-        List<Boolean> isNew = store.add(chunk, traceParent);
+        List<Boolean> isNew = store.add(chunk, trace);
         for (int i = 0; i < chunk.size(); i++) {
             added.add(new Added(chunk.get(i).id(), isNew.get(i)));
         }
@@ -119,13 +124,21 @@ public final class StreamQueue<T> implements Queue<T> {
 
     @Override
     public Workers work(JobHandler<? super T> handler) {
+        return work(handler, JobIntake.unrestricted());
+    }
+
+    /** Starts workers that take jobs only as the intake allows. */
+    public StreamWorkers<T> work(JobHandler<? super T> handler, JobIntake intake) {
         if (handler == null) {
             throw new IllegalArgumentException("the handler of queue \"" + name + "\" must not be null");
         }
         store();
         codec.noteWorkers();
         StreamWorkers<T> workers = new StreamWorkers<>(
-                name, codec, spans.traced(handler), () -> site(policies.current()), notifier, meters, running::remove);
+                new QueueWork<>(name, codec, spans.traced(handler), intake, meters),
+                () -> site(policies.current()),
+                notifier,
+                running::remove);
         running.add(workers);
         workers.start();
         return workers;
@@ -160,6 +173,11 @@ public final class StreamQueue<T> implements Queue<T> {
                 job.error(),
                 payload,
                 Instant.ofEpochMilli(Long.parseLong(job.added())));
+    }
+
+    @Override
+    public boolean cancel(String id) {
+        return store().cancel(id);
     }
 
     @Override

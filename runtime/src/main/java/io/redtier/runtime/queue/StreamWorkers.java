@@ -1,6 +1,5 @@
 package io.redtier.runtime.queue;
 
-import io.redtier.runtime.JobHandler;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.Workers;
@@ -29,20 +28,22 @@ import org.slf4j.LoggerFactory;
  * or a due delayed job, and once a second. On a long queue, a worker gets the next job with the end of the last one.
  * So no job waits in one process while a worker is free in another.
  */
-final class StreamWorkers<T> implements Workers {
+public final class StreamWorkers<T> implements Workers {
     private static final Logger LOG = LoggerFactory.getLogger(StreamWorkers.class);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration FOR_GIVING_BACK = Duration.ofSeconds(3);
     private static final Duration AFTER_ERROR = Duration.ofMillis(200);
+    /** While jobs wait for memory, which other queues free without waking this one. */
+    private static final Duration FOR_MEMORY = Duration.ofMillis(50);
+
     private static final Duration STATS_INTERVAL = Duration.ofSeconds(10);
 
     private final String queue;
-    private final JobCodec<T> codec;
-    private final JobHandler<? super T> handler;
+    private final QueueWork<T> work;
+    private final JobMemory memory;
     private final Supplier<Site> sites;
     private final PubSubNotifier notifier;
-    private final QueueMeters meters;
     private final Consumer<AutoCloseable> onClose;
     private final Set<Worker> busy = ConcurrentHashMap.newKeySet();
     private final NextJobs nextJobs = new NextJobs();
@@ -54,23 +55,18 @@ final class StreamWorkers<T> implements Workers {
     private volatile PubSubNotifier.Wait wait;
     private Topic topic;
     private boolean troubled;
+    /** The expected size of a job: the maximum at first, and then about the largest recent one. */
+    private long bytesPerJob = QueueStore.MAX_BYTES;
+
     private long statsTaken = System.nanoTime() - STATS_INTERVAL.toNanos();
 
-    StreamWorkers(
-            String queue,
-            JobCodec<T> codec,
-            JobHandler<? super T> handler,
-            Supplier<Site> sites,
-            PubSubNotifier notifier,
-            QueueMeters meters,
-            Consumer<AutoCloseable> onClose) {
-        this.queue = queue;
+    StreamWorkers(QueueWork<T> work, Supplier<Site> sites, PubSubNotifier notifier, Consumer<AutoCloseable> onClose) {
+        this.queue = work.queue();
+        this.work = work;
+        this.memory = work.intake().memory();
         this.places = new PreviousQueueLocations(queue);
-        this.codec = codec;
-        this.handler = handler;
         this.sites = sites;
         this.notifier = notifier;
-        this.meters = meters;
         this.onClose = onClose;
         AtomicInteger number = new AtomicInteger();
         this.executor = Executors.newCachedThreadPool(
@@ -78,7 +74,7 @@ final class StreamWorkers<T> implements Workers {
     }
 
     void start() {
-        meters.show();
+        work.meters().show();
         DaemonThreads.create(this::claimUntilClosed, "redtier-queue-" + queue).start();
     }
 
@@ -87,7 +83,7 @@ final class StreamWorkers<T> implements Workers {
             while (!closed) {
                 claimOnce();
             }
-            places.latest().begin(this::start);
+            begin(places.latest());
         } catch (RuntimeException | Error e) {
             LOG.warn(
                     "claimed jobs of queue \"{}\" could not be started;"
@@ -105,8 +101,9 @@ final class StreamWorkers<T> implements Workers {
     /** Claims jobs until closed; no exception, lack of memory or stray interrupt may end the workers. */
     private void claimOnce() {
         try {
-            Duration pause = claim();
+            // First, so that the handler's own thread usually records the timeout.
             busy.forEach(worker -> worker.run.interruptIfSilent());
+            Duration pause = claim();
             busy.forEach(worker -> worker.run.noteUnfinished());
             pause(pause);
         } catch (InterruptedException | RuntimeException | Error e) {
@@ -127,7 +124,7 @@ final class StreamWorkers<T> implements Workers {
             Duration pause = claim(site);
             if (System.nanoTime() - statsTaken >= STATS_INTERVAL.toNanos()) {
                 statsTaken = System.nanoTime();
-                meters.update(site.store().stats());
+                work.meters().update(site.store().stats());
             }
             troubled = false;
             return pause;
@@ -139,10 +136,12 @@ final class StreamWorkers<T> implements Workers {
 
     private Duration claim(Site site) {
         JobReservation jobReservation = places.intakeOf(site);
-        // Previous locations first: the current one may never run out of jobs.
-        places.claim(this::claim);
-        nextJobs.giveFrom(places.areNone() && busy.size() <= site.policy().workers() ? site : null);
-        long nextDueMillis = claim(site, jobReservation);
+        boolean open = !site.policy().paused() && work.intake().open().getAsBoolean();
+        // Previous locations first: the current one may never run out of jobs. They are watched also during a pause.
+        places.claim((previous, reservation) -> claim(previous, reservation, open));
+        nextJobs.giveFrom(
+                open && places.areNone() && busy.size() <= site.policy().workers() ? site : null);
+        long nextDueMillis = claim(site, jobReservation, open);
         if (site.policy().workers() <= busy.size()) {
             return LONGEST_PAUSE;
         }
@@ -151,21 +150,33 @@ final class StreamWorkers<T> implements Workers {
                 : Duration.ofMillis(nextDueMillis + 1);
     }
 
-    private long claim(Site site, JobReservation jobReservation) {
-        jobReservation.begin(this::start);
+    /** Returns in how many ms another claim may find jobs, or -1 if that is unknown. */
+    private long claim(Site site, JobReservation jobReservation, boolean open) {
+        begin(jobReservation);
         int free = site.policy().workers() - busy.size();
-        if (free <= 0 || closed) {
+        if (free <= 0 || closed || !open) {
             return -1;
         }
-        Reservation reservation = jobReservation.reserve(site, free);
+        int most = (int) Math.min(free, memory.room(bytesPerJob, busy.isEmpty()));
+        if (most == 0 || !jobReservation.isEmpty()) {
+            return FOR_MEMORY.toMillis();
+        }
+        Reservation reservation = jobReservation.reserve(site, most);
         nextJobs.saw(site.store(), reservation.coming());
-        jobReservation.begin(this::start);
-        return reservation.nextDueMillis();
+        begin(jobReservation);
+        boolean moreMayWait = most < free && reservation.jobs().size() == most;
+        return moreMayWait || !jobReservation.isEmpty() ? 0 : reservation.nextDueMillis();
+    }
+
+    private void begin(JobReservation jobReservation) {
+        jobReservation.begin(this::start, memory, busy::isEmpty);
     }
 
     private void start(Site site, Claimed job, long before) {
+        bytesPerJob = Math.max(job.bytes(), bytesPerJob / 2);
         Worker worker = new Worker(site, job, before);
         busy.add(worker);
+        memory.hold(job.bytes());
         if (closed) {
             worker.run.interruptForStop();
             worker.run();
@@ -176,6 +187,7 @@ final class StreamWorkers<T> implements Workers {
         } catch (RuntimeException | Error e) {
             // No thread is available: the job is begun again later.
             busy.remove(worker);
+            memory.hold(-job.bytes());
             throw e;
         }
     }
@@ -185,7 +197,7 @@ final class StreamWorkers<T> implements Workers {
         private volatile JobRun<T> run;
 
         Worker(Site site, Claimed job, long before) {
-            run = new JobRun<>(queue, site, job, before, codec, handler, meters, nextJobs);
+            run = new JobRun<>(work, site, job, before, nextJobs);
         }
 
         @Override
@@ -193,8 +205,7 @@ final class StreamWorkers<T> implements Workers {
             try {
                 NextJobs.Turn next = run.run();
                 while (next != null) {
-                    run = new JobRun<>(
-                            queue, next.site(), next.next(), next.before(), codec, handler, meters, nextJobs);
+                    run = new JobRun<>(work, next.site(), next.next(), next.before(), nextJobs);
                     if (closed) {
                         run.interruptForStop();
                     }
@@ -204,6 +215,7 @@ final class StreamWorkers<T> implements Workers {
                     next = run.run();
                 }
             } finally {
+                memory.hold(-run.bytes());
                 busy.remove(this);
                 wake();
             }
@@ -229,7 +241,8 @@ final class StreamWorkers<T> implements Workers {
         }
     }
 
-    private void wake() {
+    /** Makes the workers check their intake now, instead of within a second. */
+    public void wake() {
         PubSubNotifier.Wait current = wait;
         if (current != null) {
             current.wake();

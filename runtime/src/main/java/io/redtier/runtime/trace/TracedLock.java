@@ -3,6 +3,8 @@ package io.redtier.runtime.trace;
 import io.redtier.runtime.Lock;
 import io.redtier.runtime.LockExplanation;
 import io.redtier.runtime.LockHandle;
+import io.redtier.runtime.lock.ManualLease;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -39,7 +41,7 @@ record TracedLock(String name, Lock lock, Tracing tracing) implements Lock {
     }
 
     /** Runs the callback for a lost lock in the context of the caller that registered it. */
-    record Handle(LockHandle held, Tracing tracing) implements LockHandle {
+    record Handle(LockHandle held, Tracing tracing) implements LockHandle, ManualLease {
         @Override
         public boolean isHeld() {
             return held.isHeld();
@@ -66,6 +68,21 @@ record TracedLock(String name, Lock lock, Tracing tracing) implements Lock {
         @Override
         public void close() {
             held.close();
+        }
+
+        @Override
+        public Duration remaining() {
+            return ((ManualLease) held).remaining();
+        }
+
+        @Override
+        public void renew() {
+            ((ManualLease) held).renew();
+        }
+
+        @Override
+        public void release() {
+            ((ManualLease) held).release();
         }
     }
 }

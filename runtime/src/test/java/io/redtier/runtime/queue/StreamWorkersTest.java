@@ -17,15 +17,17 @@ class StreamWorkersTest {
         ObjectMapper json = new ObjectMapper();
         try (PubSubNotifier notifier = new PubSubNotifier();
                 StreamWorkers<String> workers = new StreamWorkers<>(
-                        "mail",
-                        new JobCodec<>("mail", PayloadFormat.of(json, false), json.constructType(String.class)),
-                        job -> {},
+                        new QueueWork<>(
+                                "mail",
+                                new JobCodec<>("mail", PayloadFormat.of(json, false), json.constructType(String.class)),
+                                job -> {},
+                                JobIntake.unrestricted(),
+                                new QueueMeters(new SimpleMeterRegistry(), "mail")),
                         () -> {
                             claims.incrementAndGet();
                             throw new OutOfMemoryError("for this test");
                         },
                         notifier,
-                        new QueueMeters(new SimpleMeterRegistry(), "mail"),
                         closed -> {})) {
             workers.start();
             await("it claims again").atMost(60, TimeUnit.SECONDS).until(() -> claims.get() >= 3);

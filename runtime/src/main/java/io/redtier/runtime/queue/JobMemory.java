@@ -1,0 +1,62 @@
+package io.redtier.runtime.queue;
+
+/**
+ * Bounds the payloads that the workers of a process hold, across queues. The size of a payload is known only after it has
+ * arrived, so a call that fetches payloads first reserves their maximum. Thread-safe.
+ */
+public final class JobMemory {
+    /** What a running job counts in addition to its payload. */
+    static final int OVERHEAD = 4096;
+
+    private final long limit;
+    private long held;
+    private long fetching;
+
+    /** @param limit bytes of payloads. Up to one and a half times as many, and one reply, can be in memory */
+    public JobMemory(long limit) {
+        this.limit = limit;
+    }
+
+    static JobMemory unlimited() {
+        return new JobMemory(Long.MAX_VALUE / 2);
+    }
+
+    /**
+     * Returns for how many further jobs of a size there is room.
+     *
+     * @param idle whether the queue runs no job. It then gets one above the limit, so that other queues do not starve it
+     */
+    synchronized long room(long bytesPerJob, boolean idle) {
+        return held < limit ? Math.max(1, (limit - held) / bytesPerJob) : idle && held < ceiling() ? 1 : 0;
+    }
+
+    /** Reserves memory for the reply of a claim. */
+    synchronized boolean tryClaim(long bytes, boolean idle) {
+        return room(bytes, idle) > 0 && tryFetch(bytes, ceiling());
+    }
+
+    /** Reserves memory for a prefetch, which leaves room for claims. */
+    synchronized boolean tryPrefetch(long bytes) {
+        return tryFetch(bytes, limit);
+    }
+
+    private boolean tryFetch(long bytes, long below) {
+        boolean fits = held + fetching < below;
+        fetching += fits ? bytes : 0;
+        return fits;
+    }
+
+    private long ceiling() {
+        return limit + limit / 2;
+    }
+
+    /** Ends a reservation. */
+    synchronized void fetched(long bytes) {
+        fetching -= bytes;
+    }
+
+    /** Counts a job that starts, or with a negative number, a job that has ended. */
+    synchronized void hold(long bytes) {
+        held += bytes;
+    }
+}

@@ -1,0 +1,45 @@
+package io.redtier.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.runtime.DoNotRetryException;
+import io.redtier.runtime.NewJob;
+import io.redtier.runtime.Queue;
+import io.redtier.runtime.QueueStats;
+import io.redtier.runtime.RetryLaterException;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The test kit runs the scripts that cancel and delay jobs, and that delete dead letters. */
+class InMemoryJobsTest {
+    private static final PolicyDocument POLICIES = PolicyDocuments.read("""
+            {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "catalog"},
+             "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["127.0.0.1:6379"]}},
+             "queues": {"mail": {"cluster": "shop/shop", "keyPrefix": "catalog:", "workers": 1, "maxDeadLetters": 1}}}
+            """.getBytes(StandardCharsets.UTF_8));
+
+    @Test
+    void jobsCanBeCanceledDelayedAndRejected() {
+        try (InMemoryRedtier kit = InMemoryRedtier.start(POLICIES)) {
+            Queue<String> mail = kit.redtier().queue("mail", String.class);
+            Stream.of("canceled", "later", "bad-1", "bad-2")
+                    .forEach(id -> mail.add(NewJob.of(id).withId(id)));
+
+            assertThat(mail.cancel("canceled")).isTrue();
+            mail.work(job -> {
+                throw job.id().equals("later")
+                        ? new RetryLaterException("busy", Duration.ofHours(1))
+                        : new DoNotRetryException("bad");
+            });
+
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> mail.stats().equals(new QueueStats(0, 0, 1, 1, Duration.ZERO)));
+            assertThat(mail.job("later").orElseThrow().attempts()).isZero();
+        }
+    }
+}
