@@ -11,9 +11,67 @@ security:
   - apiHeader: []
 
 paths:
+  /v1/locks/{lock}/keys/{key}/leases:
+    parameters:
+      - $ref: "#/components/parameters/lock"
+      - $ref: "#/components/parameters/key"
+    post:
+      operationId: acquireLock
+      tags: [locks]
+      summary: Acquires a lock for the policy's lease.
+      parameters:
+        - {name: wait, in: query, description: Whether to wait for up to the policy's maxWait., schema: {type: boolean, default: true}}
+      responses:
+        "201":
+          description: The lock is held.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/LockLease"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/locks/{lock}/keys/{key}/leases/{lease}/renew:
+    parameters:
+      - $ref: "#/components/parameters/lock"
+      - $ref: "#/components/parameters/key"
+      - $ref: "#/components/parameters/lockLease"
+    post:
+      operationId: renewLock
+      tags: [locks]
+      summary: Restarts the lease of a lock. After status 503, the previous lease still applies.
+      responses:
+        "200":
+          description: The lock is still held.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/LockLease"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/locks/{lock}/keys/{key}/leases/{lease}:
+    parameters:
+      - $ref: "#/components/parameters/lock"
+      - $ref: "#/components/parameters/key"
+      - $ref: "#/components/parameters/lockLease"
+    delete:
+      operationId: releaseLock
+      tags: [locks]
+      summary: Releases a lock. Status 409 means that the lock was lost before.
+      responses:
+        "204": {description: "The lock is released. While Redis is unavailable, the sidecar keeps retrying the release."}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
   /v1/locks/{lock}/keys/{key}:
     parameters:
-      - {name: lock, in: path, required: true, description: The lock's name in a CachePolicy., schema: {type: string}}
+      - $ref: "#/components/parameters/lock"
       - $ref: "#/components/parameters/key"
     post:
       operationId: holdLock
@@ -226,7 +284,34 @@ paths:
                   description: Completes the job. A JSON body of up to 64 KiB is its result.
                   content:
                     application/json: {schema: {$ref: "#/components/schemas/Json"}}
-                default: {description: "Fails the attempt, unless the app is starting or stopping."}
+                default:
+                  description: Fails the attempt, unless a header says otherwise, the app is starting, or the pod terminates.
+                  headers:
+                    Retry-After: {description: "With status 429 or 503, delays the job without using an attempt. Seconds, or an HTTP date.", schema: {type: string}}
+                    Redtier-Retry: {description: "With false, the job becomes a dead letter immediately.", schema: {type: boolean}}
+
+  /v1/queues/{queue}/bulk:
+    parameters:
+      - $ref: "#/components/parameters/queue"
+    post:
+      operationId: addJobs
+      tags: [jobs]
+      summary: Adds up to 1000 jobs, with a body of at most 2 MiB. If one job is invalid, none is added.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/NewJobs"}}
+      responses:
+        "200":
+          description: "The outcome for each job, in the order of the request."
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/AddedJobs"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
 
   /v1/queues/{queue}/jobs/{id}:
     parameters:
@@ -244,6 +329,17 @@ paths:
         "400": {$ref: "#/components/responses/BadRequest"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+    delete:
+      operationId: cancelJob
+      tags: [jobs]
+      summary: Deletes a job that is waiting or delayed.
+      responses:
+        "204": {description: "The job is deleted, and its ID is free again."}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
 
   /v1/queues/{queue}/jobs/{id}/progress:
@@ -339,6 +435,8 @@ components:
 
   parameters:
     cache: {name: cache, in: path, required: true, description: The cache's name in a CachePolicy., schema: {type: string}}
+    lock: {name: lock, in: path, required: true, description: The lock's name in a CachePolicy., schema: {type: string}}
+    lockLease: {name: lease, in: path, required: true, description: The ID that acquireLock returned., schema: {type: string}}
     queue: {name: queue, in: path, required: true, description: The queue's name in a CachePolicy., schema: {type: string}}
     key: {name: key, in: path, required: true, description: Percent-encoded UTF-8., schema: {type: string, minLength: 1, maxLength: 1024}}
     id: {name: id, in: path, required: true, description: "The job's ID, as percent-encoded UTF-8.", schema: {type: string}}
@@ -357,7 +455,7 @@ components:
       description: "timeout: the body did not arrive within 10 s."
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
     Conflict:
-      description: "locked: another owner has the lock. lease-expired: the lease has ended. job-lost: this pod no longer has the job."
+      description: "locked: another owner has the lock. lock-lost: the ID no longer holds the lock. lease-expired: the lease of a cache key has expired. job-lost: this pod no longer has the job. job-started: the job is running, completed or dead."
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
     TooLarge:
       description: "too-large: the body or the value exceeds its limit."
@@ -379,6 +477,13 @@ components:
         status: {type: integer}
         detail: {type: string}
         retryAfterSeconds: {type: integer, description: Present with status 503.}
+    LockLease:
+      type: object
+      required: [id, leaseMillis]
+      properties:
+        id: {type: string, description: "Identifies the owner, for calls to the same sidecar."}
+        leaseMillis: {type: integer, format: int64, description: How long the lock is held without a renewal.}
+        fencingToken: {type: integer, format: int64, description: Present if the policy sets fencing.}
     LockState:
       type: object
       required: [state]
@@ -422,7 +527,7 @@ components:
         degraded: {type: boolean, description: "Whether Redis was unavailable, so that onRedisFailure decided."}
         delayMillis: {type: integer, format: int64, description: How long an allowed caller must wait for its turn.}
         remaining: {type: integer, format: int64}
-        retryAfterMillis: {type: integer, format: int64}
+        retryAfterMillis: {type: integer, format: int64, description: "Absent if the cost exceeds the limit, so that waiting cannot help."}
         resetAfterMillis: {type: integer, format: int64}
         headers: {type: object, additionalProperties: {type: string}, description: Rate limit headers for the app's own response.}
     QueueStats:
@@ -440,6 +545,23 @@ components:
       properties:
         id: {type: string}
         added: {type: boolean}
+    NewJob:
+      type: object
+      required: [payload]
+      properties:
+        payload: {$ref: "#/components/schemas/Json"}
+        id: {type: string, minLength: 1, maxLength: 256, description: "An idempotency key. Default: a random ID."}
+        delay: {type: string, description: "How long the job waits before its first attempt, such as 30s or 24h."}
+    NewJobs:
+      type: object
+      required: [jobs]
+      properties:
+        jobs: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/NewJob"}}
+    AddedJobs:
+      type: object
+      required: [jobs]
+      properties:
+        jobs: {type: array, items: {$ref: "#/components/schemas/Added"}}
     Job:
       type: object
       required: [id, state, attempts, progress, addedAt]

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -127,10 +128,12 @@ class JobDeliveryIT {
             return new Answer(204, "");
         };
         app.listen();
-        IntStream.range(0, 5).forEach(i -> add("mails", "m" + i, "1"));
-        patiently().until(() -> app.received.size() == 3);
-        String running = app.received.get(0).getString("id");
+        // First, because a job does not time out behind others.
         add("slow", "silent", "1");
+        patiently().until(() -> app.received.size() == 1);
+        IntStream.range(0, 5).forEach(i -> add("mails", "m" + i, "1"));
+        patiently().until(() -> app.received.size() == 4);
+        String running = app.received.get(1).getString("id");
 
         assertThat(world.call("POST", "queues/mails/jobs/" + running + "/progress?percent=40")
                         .status())
@@ -156,7 +159,10 @@ class JobDeliveryIT {
 
         app.stopListening();
         add("once", "between", "1");
-        patiently().until(() -> !isWorking("once"));
+        patiently().during(Duration.ofSeconds(1)).atMost(Duration.ofSeconds(10)).until(() -> world.call(
+                        "GET", "queues/once/jobs/between")
+                .get("state")
+                .equals("waiting"));
         app.listen();
 
         awaitState("once", "between", "completed");
@@ -210,12 +216,6 @@ class JobDeliveryIT {
             }
         }
         assertThat(app.requests).containsExactly("/other null");
-    }
-
-    /** The library's workers claim jobs in a thread that is named after their queue. */
-    private static boolean isWorking(String queue) {
-        return Thread.getAllStackTraces().keySet().stream()
-                .anyMatch(thread -> thread.getName().equals("redtier-queue-" + queue));
     }
 
     private void add(String queue, String id, String payload) {

@@ -104,7 +104,11 @@ class LocalApiPageIT {
             addDeadLetters(world.java.queue("mails", RawJson.class));
             Files.writeString(
                     directory.resolve(file),
-                    before + "\n" + examples.replace("8081", Integer.toString(unused.port)) + after);
+                    before + "\n"
+                            + examples.replace("8081", Integer.toString(unused.port))
+                                    // The examples after the Python handler must run too.
+                                    .replaceAll("(?m)^(.*serve_forever)\\(\\)", "threading.Thread(target=$1).start()")
+                            + after);
             String output = execute(world, program, file);
             assertThat(output).contains("delayed").containsPattern("remaining\\W+80");
             assertThat(world.java.queue("mails", RawJson.class).stats().dead()).isZero();

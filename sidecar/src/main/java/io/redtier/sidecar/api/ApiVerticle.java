@@ -49,6 +49,7 @@ public final class ApiVerticle extends AbstractVerticle {
     private final List<Route> routes = new ArrayList<>();
     private WorkerExecutor workers;
     private HttpServer server;
+    private volatile LockLeases lockLeases;
     private int connections;
 
     /** @param port 0 for any free one */
@@ -85,8 +86,10 @@ public final class ApiVerticle extends AbstractVerticle {
         ByteBudget responses = new ByteBudget(limits.bodyBytes());
         routes.addAll(new CacheReads(vertx, workers, handles, leases, limits, responses, shed).routes());
         routes.addAll(new CacheWrites(handles, leases, bodies).routes());
-        routes.addAll(
-                new Locks(handles, new Capacity(limits.locks(), "locks that are held or awaited", shed)).routes());
+        Capacity locks = new Capacity(limits.locks(), "locks that are held or awaited", shed);
+        lockLeases = new LockLeases(vertx, handles, locks);
+        routes.addAll(new Locks(handles, locks).routes());
+        routes.addAll(lockLeases.routes());
         routes.addAll(new Limits(handles, bodies).routes());
         routes.addAll(new Jobs(handles, bodies, responses, limits.transfer(), deliveries).routes());
         routes.addAll(new JobEventStreams(handles, streams, limits.transfer()).routes());
@@ -170,7 +173,7 @@ public final class ApiVerticle extends AbstractVerticle {
 
     /** Returns whether no call is in progress and no lock is held. Event streams do not count. */
     public boolean isIdle() {
-        return calls.used() <= streams.used();
+        return calls.used() <= streams.used() && lockLeases.isEmpty();
     }
 
     /** Returns each operation with its query parameters, for the comparison with the OpenAPI file. */

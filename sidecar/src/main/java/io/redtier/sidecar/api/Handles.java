@@ -4,12 +4,12 @@ import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.CacheSteps;
-import io.redtier.runtime.Queue;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.redis.KeyLength;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Handles {
 
     private final Redtier redtier;
     private final Map<String, AsyncLock> locks = new HashMap<>();
-    private final Map<String, Queue<RawJson>> queues = new HashMap<>();
+    private final Map<String, StreamQueue<RawJson>> queues = new HashMap<>();
     private final Map<String, CacheSteps<RawJson>> steps = new HashMap<>();
 
     Handles(Redtier redtier) {
@@ -43,9 +43,9 @@ final class Handles {
         return locks.computeIfAbsent(name, redtier::asyncLock);
     }
 
-    Queue<RawJson> queue(String name) {
+    StreamQueue<RawJson> queue(String name) {
         entry("queue", name, document().queues());
-        return queues.computeIfAbsent(name, known -> redtier.queue(known, RawJson.class));
+        return queues.computeIfAbsent(name, known -> (StreamQueue<RawJson>) redtier.queue(known, RawJson.class));
     }
 
     AsyncRateLimiter limiter(String name) {

@@ -5,8 +5,12 @@ import io.redtier.runtime.JobInfo;
 import io.redtier.runtime.NewJob;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.RawJson;
+import io.redtier.runtime.queue.JobTrace;
+import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.sidecar.delivery.Deliveries;
+import io.redtier.sidecar.delivery.RunningDelivery;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -17,9 +21,10 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
-/** Adds and inspects jobs, and takes the progress of delivered jobs. For one event loop. */
+/** Adds, inspects and cancels jobs, and takes the progress of delivered jobs. For one event loop. */
 final class Jobs {
     private static final int MAX_PAYLOAD = 1 << 20;
+    private static final int MAX_BULK = 2 << 20;
     private static final int MAX_PAGE = 100;
     private static final String QUEUE = "/v1/queues/{queue}";
 
@@ -42,6 +47,8 @@ final class Jobs {
                 Route.of(HttpMethod.GET, QUEUE, this::stats),
                 Route.of(HttpMethod.POST, QUEUE + "/jobs", this::add, "id", "delay"),
                 Route.of(HttpMethod.GET, QUEUE + "/jobs/{id}", this::job),
+                Route.of(HttpMethod.DELETE, QUEUE + "/jobs/{id}", this::cancel),
+                Route.of(HttpMethod.POST, QUEUE + "/bulk", this::addAll),
                 Route.of(HttpMethod.POST, QUEUE + "/jobs/{id}/progress", this::progress, "percent", "attempt"),
                 Route.of(HttpMethod.GET, QUEUE + "/dead", this::dead, "skip", "count"),
                 Route.of(HttpMethod.POST, QUEUE + "/dead/{id}/requeue", this::requeue),
@@ -49,17 +56,60 @@ final class Jobs {
     }
 
     private void add(Call call) {
-        Queue<RawJson> queue = handles.queue(call.name());
+        StreamQueue<RawJson> queue = handles.queue(call.name());
+        JobTrace trace = trace(call);
         String given = call.target().text("id");
         String id = given == null ? UUID.randomUUID().toString() : given;
         Duration delay = call.target().duration("delay", Duration.ZERO);
         call.then(
                 bodies.json(call, MAX_PAYLOAD, "store the data elsewhere, and add a job with a reference to it")
                         .map(payload -> new NewJob<>(id, payload, delay))
-                        .compose(job -> call.blocking(() -> queue.add(job))),
+                        .compose(job -> call.blocking(
+                                () -> queue.addAll(List.of(job), trace).get(0))),
+                added -> call.json(added.isNew() ? 201 : 200, describe(added)));
+    }
+
+    private void addAll(Call call) {
+        StreamQueue<RawJson> queue = handles.queue(call.name());
+        JobTrace trace = trace(call);
+        call.then(
+                bodies.read(call, MAX_BULK, "send fewer jobs in one call")
+                        .compose(body -> call.blocking(() -> queue.addAll(BulkJobs.parse(body.getBytes()), trace))),
                 added -> call.json(
-                        added.isNew() ? 201 : 200,
-                        new JsonObject().put("id", added.id()).put("added", added.isNew())));
+                        200,
+                        new JsonObject()
+                                .put(
+                                        "jobs",
+                                        new JsonArray(added.stream()
+                                                .map(Jobs::describe)
+                                                .toList()))));
+    }
+
+    private static JobTrace trace(Call call) {
+        MultiMap headers = call.request().headers();
+        return new JobTrace(headers.get("traceparent"), String.join(",", headers.getAll("tracestate")));
+    }
+
+    private void cancel(Call call) {
+        Queue<RawJson> queue = handles.queue(call.name());
+        String id = call.key();
+        call.then(call.blocking(() -> queue.cancel(id)), canceled -> {
+            if (canceled) {
+                call.noContent();
+                return;
+            }
+            call.then(withPayloadMemory(call, () -> queue.job(id)), found -> {
+                throw found.isEmpty()
+                        ? notFound("queue \"" + call.name() + "\" has no such job")
+                        : new ApiException(
+                                "job-started",
+                                "Job started",
+                                409,
+                                "the job had started, and is now "
+                                        + describe(found.get()).getString("state")
+                                        + "; only a waiting or delayed job can be canceled");
+            });
+        });
     }
 
     private void job(Call call) {
@@ -101,6 +151,10 @@ final class Jobs {
         return responses.reserve(call, MAX_PAYLOAD).granted().compose(granted -> call.blocking(read));
     }
 
+    private static JsonObject describe(Queue.Added added) {
+        return new JsonObject().put("id", added.id()).put("added", added.isNew());
+    }
+
     private static JsonObject describe(JobInfo<RawJson> job) {
         JsonObject json = new JsonObject()
                 .put("id", job.id())
@@ -128,13 +182,15 @@ final class Jobs {
         handles.queue(call.name());
         int percent = call.target().number("percent", 0, 100, -1);
         int attempt = call.target().number("attempt", 1, Integer.MAX_VALUE, 0);
-        Job<?> job = deliveries
+        RunningDelivery delivery = deliveries
                 .running(call.name(), call.key())
                 // The handler of an attempt that timed out may still run when the same pod gets the next attempt.
-                .filter(running -> attempt == 0 || running.attempt() == attempt)
+                .filter(running -> attempt == 0 || running.job().attempt() == attempt)
                 .orElseThrow(() -> ApiException.jobLost(
                         "this job is not being delivered to this pod, so stop working on it; to keep a long job, report"
                                 + " progress more often than visibilityTimeout"));
+        delivery.noteProgress();
+        Job<?> job = delivery.job();
         call.then(
                 call.blocking(() -> {
                     if (percent < 0) {

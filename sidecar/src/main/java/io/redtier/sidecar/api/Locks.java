@@ -3,6 +3,7 @@ package io.redtier.sidecar.api;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.LockNotAcquiredException;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -26,15 +27,18 @@ final class Locks {
         AsyncLock lock = handles.lock(call.name());
         boolean waits = call.target().flag("wait", true);
         capacity.takeFor(call);
-        if (waits) {
-            CompletableFuture<LockHandle> acquiring = lock.acquire(call.key()).toCompletableFuture();
-            call.onHangUp(() -> acquiring.cancel(false));
-            call.then(call.async(acquiring), handle -> new Holder(call, handle).start());
-        } else {
-            call.then(call.async(lock.tryAcquire(call.key())), attempt -> new Holder(
-                            call, attempt.orElseThrow(() -> new LockNotAcquiredException(call.name(), call.key())))
-                    .start());
+        call.then(acquire(call, lock, waits), handle -> new Holder(call, handle).start());
+    }
+
+    /** Stops waiting if the caller hangs up. */
+    static Future<LockHandle> acquire(Call call, AsyncLock lock, boolean waits) {
+        if (!waits) {
+            return call.async(lock.tryAcquire(call.key()))
+                    .map(attempt -> attempt.orElseThrow(() -> new LockNotAcquiredException(call.name(), call.key())));
         }
+        CompletableFuture<LockHandle> acquiring = lock.acquire(call.key()).toCompletableFuture();
+        call.onHangUp(() -> acquiring.cancel(false));
+        return call.async(acquiring);
     }
 
     private static final class Holder {

@@ -57,7 +57,8 @@ final class RequestBodies {
         });
     }
 
-    private Future<Buffer> read(Call call, int maxBytes, String remedy) {
+    /** Reads a body without checking its content. */
+    Future<Buffer> read(Call call, int maxBytes, String remedy) {
         Upload upload = new Upload(call, maxBytes, remedy);
         String header = call.request().getHeader(HttpHeaders.CONTENT_LENGTH);
         long announced = header == null ? 0 : Long.parseLong(header);

@@ -3,9 +3,10 @@ package io.redtier.sidecar.delivery;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.redtier.runtime.Job;
-import io.redtier.runtime.trace.Tracing;
+import io.redtier.runtime.queue.JobTrace;
 import io.redtier.sidecar.config.ApiConfig;
 import io.vertx.core.Context;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -23,16 +24,18 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Posts jobs to the app, for threads that wait for the response. Thread-safe. */
 final class AppClient {
     private static final int CONNECT_MILLIS = 5000;
     /** The policies' {@code workers} bound the connections. */
     private static final int MAX_CONNECTIONS = 10_000;
-    /** Servers close idle connections after two seconds or more. A job sent at that moment would lose an attempt. */
+    /** Servers close idle connections after two seconds or more. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(1);
 
     private static final AttributeKey<Long> IDLE_SINCE = AttributeKey.valueOf("redtier-idle-since");
@@ -42,7 +45,6 @@ final class AppClient {
     private final String host;
     private final int port;
     private final String authorization;
-    private final Tracing tracing;
 
     /** Where the app last accepted a connection: {@link #host}, or the IPv6 loopback address. */
     private volatile String listeningOn;
@@ -53,10 +55,26 @@ final class AppClient {
      * @param body  at most {@link Job#MAX_RESULT_BYTES}
      * @param whole whether that is all of the body
      */
-    record Reply(int status, String contentType, Buffer body, boolean whole) {}
+    record Reply(int status, MultiMap headers, Buffer body, boolean whole) {}
 
-    AppClient(Vertx vertx, String host, ApiConfig config, Tracing tracing) {
-        this.tracing = tracing;
+    /** Says that the app has reset the connection before any response, so it has not read the whole request. */
+    static final class UnreadException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnreadException() {
+            super("Connection reset");
+        }
+    }
+
+    /**
+     * A request to the app.
+     *
+     * @param reuse   whether an open connection may be used
+     * @param sending runs on the event loop, so that calls have the order in which the app receives the requests
+     */
+    record Request(String path, JobTrace trace, boolean reuse, Runnable sending) {}
+
+    AppClient(Vertx vertx, String host, ApiConfig config) {
         this.context = vertx.getOrCreateContext();
         this.client = vertx.createHttpClient(
                 new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setMaxHeaderSize(64 << 10),
@@ -86,50 +104,69 @@ final class AppClient {
         }
     }
 
-    /**
-     * Posts JSON and waits for the response. An interrupt closes the connection.
-     *
-     * @throws ConnectException if nothing was sent
-     * @throws IOException      if the connection broke before the status arrived
-     */
-    Reply post(String path, Buffer json) throws IOException, InterruptedException {
-        Exchange exchange = new Exchange(path, json);
+    /** Starts to post JSON. The caller must close the result. */
+    Exchange post(Request request, Buffer json) {
+        Exchange exchange = new Exchange(request, json);
         context.runOnContext(now -> exchange.connect());
-        try {
-            return exchange.reply.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            exchange.reply.cancel(false);
-            context.runOnContext(now -> exchange.abort());
-            throw e;
-        }
+        return exchange;
     }
 
-    /** One request, on the event loop. */
-    private final class Exchange {
+    /** One request. Its private methods run on the event loop. */
+    final class Exchange implements AutoCloseable {
         private final CompletableFuture<Reply> reply = new CompletableFuture<>();
-        private final String path;
-        private final Buffer json;
-        /** The span of the job's attempt, which is current on the thread that posts. Null if it is not sampled. */
-        private final String traceParent = tracing.current().traceParent();
-
+        private final Request posted;
         private final Buffer body = Buffer.buffer(0);
+        /** Null after it was written. */
+        private Buffer json;
+
         private HttpClientRequest open;
         private boolean whole = true;
 
-        Exchange(String path, Buffer json) {
-            this.path = path;
+        private Exchange(Request posted, Buffer json) {
+            this.posted = posted;
             this.json = json;
         }
 
-        void connect() {
+        /**
+         * Returns the response, or empty if it has not arrived within the time.
+         *
+         * @throws ConnectException if nothing was sent
+         * @throws UnreadException  if the app has not read the request
+         * @throws IOException      if the connection broke in another way before the status arrived
+         */
+        Optional<Reply> await(Duration time) throws IOException, InterruptedException {
+            try {
+                return Optional.of(reply.get(time.toNanos(), TimeUnit.NANOSECONDS));
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+            } catch (TimeoutException e) {
+                return Optional.empty();
+            }
+        }
+
+        /** Closes the connection if the response has not arrived. */
+        @Override
+        public synchronized void close() {
+            if (reply.cancel(false)) {
+                context.runOnContext(now -> abort());
+            }
+        }
+
+        /** Returns false if the exchange is closed. */
+        private synchronized boolean announce() {
+            if (!reply.isDone()) {
+                posted.sending().run();
+            }
+            return !reply.isDone();
+        }
+
+        private void connect() {
             client.request(new RequestOptions()
                             .setServer(SocketAddress.inetSocketAddress(port, listeningOn))
                             .setMethod(HttpMethod.POST)
                             .setHost(host)
                             .setPort(port)
-                            .setURI(path))
+                            .setURI(posted.path()))
                     .onSuccess(this::send)
                     .onFailure(failure -> reply.completeExceptionally(new ConnectException(failure.getMessage())));
         }
@@ -141,23 +178,34 @@ final class AppClient {
             if (idleSince == null) {
                 request.connection().exceptionHandler(reportedByTheResponse -> {});
             }
-            if (reply.isDone()) {
-                request.connection().close();
-            } else if (idleSince != null
-                    && (!channel.isActive() || System.nanoTime() - idleSince > MAX_IDLE.toNanos())) {
+            if (idleSince != null
+                    && (!posted.reuse() || !channel.isActive() || System.nanoTime() - idleSince > MAX_IDLE.toNanos())) {
                 request.connection().close();
                 connect();
+            } else if (!announce()) {
+                request.connection().close();
             } else {
-                open = request;
-                if (traceParent != null) {
-                    request.putHeader("traceparent", traceParent);
-                }
-                request.putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                        .putHeader(HttpHeaders.AUTHORIZATION, authorization)
-                        .send(json)
-                        .onSuccess(response -> receive(response, channel))
-                        .onFailure(failure -> reply.completeExceptionally(new IOException(failure.getMessage())));
+                write(request, channel);
             }
+        }
+
+        private void write(HttpClientRequest request, Channel channel) {
+            open = request;
+            UnreadRequests watcher = UnreadRequests.watch(channel);
+            if (posted.trace().parent() != null) {
+                request.putHeader("traceparent", posted.trace().parent());
+            }
+            if (posted.trace().state() != null) {
+                request.putHeader("tracestate", posted.trace().state());
+            }
+            request.putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                    .putHeader(HttpHeaders.AUTHORIZATION, authorization)
+                    .send(json)
+                    .onSuccess(response -> receive(response, channel))
+                    // Later, because the failure can arrive from within the write that reveals a reset.
+                    .onFailure(failure -> context.runOnContext(now -> reply.completeExceptionally(
+                            watcher.isUnread() ? new UnreadException() : new IOException(failure.getMessage()))));
+            json = null;
         }
 
         private void receive(HttpClientResponse response, Channel channel) {
@@ -170,16 +218,14 @@ final class AppClient {
             });
             response.end().onComplete(end -> {
                 open = null;
-                channel.attr(IDLE_SINCE).set(System.nanoTime());
-                reply.complete(new Reply(
-                        response.statusCode(),
-                        Objects.requireNonNullElse(response.getHeader(HttpHeaders.CONTENT_TYPE), ""),
-                        body,
-                        whole && end.succeeded()));
+                // Servers such as uvicorn close the connection after an error without saying so.
+                channel.attr(IDLE_SINCE)
+                        .set(System.nanoTime() - (response.statusCode() >= 500 ? MAX_IDLE.toNanos() : 0));
+                reply.complete(new Reply(response.statusCode(), response.headers(), body, whole && end.succeeded()));
             });
         }
 
-        void abort() {
+        private void abort() {
             if (open != null) {
                 open.reset();
             }

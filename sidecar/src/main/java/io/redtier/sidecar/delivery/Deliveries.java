@@ -1,7 +1,7 @@
 package io.redtier.sidecar.delivery;
 
-import io.redtier.runtime.Job;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.queue.JobMemory;
 import io.redtier.sidecar.config.ApiConfig;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -13,15 +13,21 @@ import java.util.Optional;
 public final class Deliveries {
     /** The library returns interrupted jobs within three seconds. */
     private static final Duration FOR_RETURNING = Duration.ofSeconds(4);
+    /** Payloads get a twelfth of the heap. Each is in memory twice, and briefly four times. */
+    private static final int PAYLOADS_SHARE = 12;
 
     private final AppState app = new AppState(System::nanoTime);
     private final Map<String, QueueWorker> workers = new HashMap<>();
 
     /** @param appHost the address on which the app listens */
     public Deliveries(Vertx vertx, Redtier redtier, String appHost, ApiConfig config) {
-        AppClient client =
-                new AppClient(vertx, appHost, config, redtier.traced().tracing());
-        config.jobQueues().forEach(name -> workers.put(name, new QueueWorker(name, config, redtier, client, app)));
+        AppEndpoint endpoint = new AppEndpoint(
+                new AppClient(vertx, appHost, config),
+                app,
+                new DeliveryTimeouts(System::nanoTime),
+                new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE),
+                redtier.traced().tracing());
+        config.jobQueues().forEach(name -> workers.put(name, new QueueWorker(name, config, redtier, endpoint)));
     }
 
     public void start() {
@@ -29,7 +35,7 @@ public final class Deliveries {
     }
 
     /** Returns a job whose delivery is in progress. */
-    public Optional<Job<?>> running(String queue, String id) {
+    public Optional<RunningDelivery> running(String queue, String id) {
         return Optional.ofNullable(workers.get(queue))
                 .flatMap(worker -> worker.delivery().running(id));
     }
@@ -46,7 +52,7 @@ public final class Deliveries {
         workers.values().forEach(QueueWorker::pause);
     }
 
-    /** Returns whether no job is running, and none is being taken. */
+    /** Returns whether no job is running. */
     public boolean isIdle() {
         return workers.values().stream().noneMatch(QueueWorker::isWorking);
     }

@@ -1,17 +1,22 @@
 package io.redtier.sidecar.delivery;
 
-import io.redtier.runtime.Queue;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.Workers;
+import io.redtier.runtime.queue.JobIntake;
+import io.redtier.runtime.queue.StreamQueue;
+import io.redtier.runtime.queue.StreamWorkers;
 import io.redtier.sidecar.config.ApiConfig;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the library's workers of one queue while the app can take jobs, in a thread of its own. Thread-safe. */
+/**
+ * Lets the library's workers of one queue take jobs while the app can run them. The workers last as long as the sidecar, because
+ * they know the previous locations of the queue. Thread-safe.
+ */
 final class QueueWorker {
     private static final Logger LOG = LoggerFactory.getLogger(QueueWorker.class);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -20,26 +25,26 @@ final class QueueWorker {
 
     private static final Duration AFTER_PAUSE = Duration.ofSeconds(1);
     private static final Duration WARN_AFTER = Duration.ofMinutes(1);
-    /** A pause lets running jobs finish. Their visibility timeout, or the sidecar's exit, ends them earlier. */
-    private static final Duration RUNNING_JOBS = Duration.ofDays(365);
 
     private final String name;
     private final Redtier redtier;
-    private final Queue<RawJson> queue;
+    private final AppEndpoint endpoint;
     private final AppClient client;
     private final AppState app;
     private final JobDelivery delivery;
     private final Semaphore pauses = new Semaphore(0);
     private final Thread thread;
-    private volatile boolean working;
+    private volatile boolean open;
+    /** Null until the policies have the queue. */
+    private volatile StreamWorkers<RawJson> workers;
 
-    QueueWorker(String name, ApiConfig config, Redtier redtier, AppClient client, AppState app) {
+    QueueWorker(String name, ApiConfig config, Redtier redtier, AppEndpoint endpoint) {
         this.name = name;
         this.redtier = redtier;
-        this.queue = redtier.queue(name, RawJson.class);
-        this.client = client;
-        this.app = app;
-        this.delivery = new JobDelivery(name, DeliveryPath.of(config, name), client, app, this::pause);
+        this.endpoint = endpoint;
+        this.client = endpoint.client();
+        this.app = endpoint.state();
+        this.delivery = new JobDelivery(name, DeliveryPath.of(config, name), endpoint, this::pause);
         this.thread = new Thread(this::run, "redtier-delivery-" + name);
         thread.setDaemon(true);
     }
@@ -52,25 +57,31 @@ final class QueueWorker {
         return delivery;
     }
 
-    /** Stops taking jobs, until the app is found to be available. */
+    /** Stops taking jobs, until the app is found to be available. Running jobs continue. */
     void pause() {
+        open = false;
         pauses.release();
     }
 
     boolean isWorking() {
-        return working;
+        return workers != null && workers.running() > 0;
     }
 
     private void run() {
         try {
             while (awaitApp()) {
-                work();
-                if (!app.isExiting()) {
-                    Thread.sleep(AFTER_PAUSE.toMillis());
-                }
+                open = true;
+                workers.wake();
+                awaitPause();
+                open = false;
+                Thread.sleep(AFTER_PAUSE.toMillis());
             }
+            // Running jobs may finish until the sidecar exits.
+            new CountDownLatch(1).await();
         } catch (InterruptedException exiting) {
-            Thread.currentThread().interrupt();
+            if (workers != null) {
+                workers.stop(Duration.ZERO);
+            }
         }
     }
 
@@ -102,6 +113,11 @@ final class QueueWorker {
                 .isEmpty()) {
             return "the workload's policies have no such queue; add it to a CachePolicy, or correct redtier.io/job-queues";
         }
+        try {
+            startWorkers();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            return "the workers cannot start: " + e.getMessage();
+        }
         boolean listening = client.isListening();
         app.noteListening(listening);
         if (!listening) {
@@ -110,30 +126,17 @@ final class QueueWorker {
         return app.isStopping() ? "the app is stopping" : null;
     }
 
-    private void work() throws InterruptedException {
-        Workers workers;
-        try {
-            workers = queue.work(delivery);
-        } catch (RuntimeException | OutOfMemoryError e) {
-            LOG.warn("the workers of queue \"{}\" could not start, retrying: {}", name, e.getMessage());
-            return;
-        }
-        working = true;
-        try {
-            awaitPause();
-            workers.stop(RUNNING_JOBS);
-        } catch (InterruptedException e) {
-            workers.stop(Duration.ZERO);
-            throw e;
-        } finally {
-            working = false;
+    private void startWorkers() {
+        if (workers == null) {
+            JobIntake intake = new JobIntake(() -> open && !app.isStopping(), endpoint.memory(), true);
+            workers = ((StreamQueue<RawJson>) redtier.queue(name, RawJson.class)).work(delivery, intake);
         }
     }
 
     /** Checks the port while no job would reveal a crash, so that the start of the next process is recognized. */
     private void awaitPause() throws InterruptedException {
         while (!pauses.tryAcquire(IDLE_POLL.toMillis(), TimeUnit.MILLISECONDS)) {
-            if (delivery.isIdle() && !client.isListening()) {
+            if (endpoint.timeouts().isIdle() && !client.isListening()) {
                 app.noteListening(false);
                 return;
             }

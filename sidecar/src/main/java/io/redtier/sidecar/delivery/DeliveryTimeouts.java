@@ -1,0 +1,128 @@
+package io.redtier.sidecar.delivery;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides when deliveries to one app time out. The sidecar cannot see when the app starts a job, and an app may run one job at a
+ * time. The time that a delivery may spend behind other deliveries therefore does not count. Thread-safe.
+ */
+final class DeliveryTimeouts {
+    /** With the default of five workers, each delivery gets its turn. A hung app fails a delivery after five timeouts. */
+    private static final int MAX_TIMEOUTS_AHEAD = 4;
+    /** An event loop serves its connections in rounds, so each other connection can overtake a delivery a few times. */
+    private static final int ROUNDS = 3;
+
+    private final LongSupplier nanos;
+    /** In the order in which they were sent. */
+    private final List<Timer> inFlight = new ArrayList<>();
+
+    DeliveryTimeouts(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** The timeout of one delivery. Guarded by its {@link DeliveryTimeouts}. */
+    static final class Timer {
+        private final long timeout;
+        private long since;
+        /** The app has reported progress, so the job does not wait. */
+        private boolean started;
+        /** The app has served a later delivery, so this one does not keep others waiting. */
+        private boolean overtaken;
+
+        private int overtakings;
+        private int mostOthers;
+        private int timeoutsAhead;
+
+        private Timer(Duration timeout, long since) {
+            this.timeout = timeout.toNanos();
+            this.since = since;
+        }
+    }
+
+    Timer create(Duration timeout) {
+        return new Timer(timeout, nanos.getAsLong());
+    }
+
+    /** Notes that a delivery is being sent, for the first or the second time. */
+    synchronized void sent(Timer timer) {
+        inFlight.remove(timer);
+        inFlight.add(timer);
+        timer.since = nanos.getAsLong();
+        inFlight.forEach(each -> each.mostOthers = Math.max(each.mostOthers, inFlight.size() - 1));
+    }
+
+    synchronized void progressed(Timer timer) {
+        timer.overtaken &= timer.started;
+        timer.started = true;
+        timer.since = nanos.getAsLong();
+        overtake(inFlight.indexOf(timer));
+    }
+
+    /** Notes that the app has responded, or has closed the connection. */
+    synchronized void ended(Timer timer, boolean responded) {
+        int index = inFlight.indexOf(timer);
+        if (index < 0) {
+            return;
+        }
+        if (responded) {
+            overtake(index);
+        }
+        inFlight.remove(index);
+        for (Timer later : inFlight.subList(index, inFlight.size())) {
+            later.timeoutsAhead = 0;
+            restart(later);
+        }
+    }
+
+    private void overtake(int index) {
+        for (Timer earlier : inFlight.subList(0, Math.max(0, index))) {
+            earlier.overtaken = true;
+            if (earlier.overtakings < ROUNDS * earlier.mostOthers) {
+                earlier.overtakings++;
+                restart(earlier);
+            }
+        }
+    }
+
+    private void restart(Timer timer) {
+        if (!timer.started) {
+            timer.since = nanos.getAsLong();
+        }
+    }
+
+    /** Returns the time until a delivery can time out at the earliest; zero or less if that time has passed. */
+    synchronized Duration left(Timer timer) {
+        return Duration.ofNanos(timer.since + timer.timeout - nanos.getAsLong());
+    }
+
+    /** Ends a delivery if it has timed out, and returns whether it has. */
+    synchronized boolean expire(Timer timer) {
+        int index = inFlight.indexOf(timer);
+        if (nanos.getAsLong() - timer.since < timer.timeout || mayWait(timer, index)) {
+            return false;
+        }
+        if (index >= 0) {
+            inFlight.remove(index);
+            for (Timer later : inFlight.subList(index, inFlight.size())) {
+                later.timeoutsAhead++;
+                if (later.timeoutsAhead <= MAX_TIMEOUTS_AHEAD) {
+                    restart(later);
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean mayWait(Timer timer, int index) {
+        return !timer.started
+                && timer.timeoutsAhead <= MAX_TIMEOUTS_AHEAD
+                && inFlight.subList(0, Math.max(0, index)).stream().anyMatch(earlier -> !earlier.overtaken);
+    }
+
+    synchronized boolean isIdle() {
+        return inFlight.isEmpty();
+    }
+}
