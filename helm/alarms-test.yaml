@@ -197,6 +197,32 @@ tests:
           - {labels: '{alertname="RedtierNamespaceOverBudget", alertstate="firing", namespace="bad", rediscluster="shared"}', value: 1}
       - {expr: 'count(ALERTS)', eval_time: 40m, exp_samples: []}
 
+  - name: queues and write-behind caches
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x90'}
+      - {series: 'redtier_policy_queue_age_seconds{namespace="bad", name="mail", queue="mails"}', values: '0+60x30 0x59'}
+      - {series: 'redtier_policy_queue_paused{namespace="bad", name="mail", queue="mails"}', values: '0x90'}
+      - {series: 'redtier_policy_queue_age_seconds{namespace="paused", name="mail", queue="mails"}', values: '0+60x90'}
+      - {series: 'redtier_policy_queue_paused{namespace="paused", name="mail", queue="mails"}', values: '1x90'}
+      - {series: 'redtier_policy_queue_jobs{namespace="bad", name="mail", queue="mails", state="dead"}', values: '5x15 9x74'}
+      - {series: 'redtier_policy_queue_jobs{namespace="good", name="mail", queue="mails", state="dead"}', values: '9x15 5x74'}
+      - {series: 'redtier_policy_queue_deleted_dead_letters_total{namespace="bad", name="mail", queue="mails"}', values: '0x15 3x74'}
+      - {series: 'redtier_policy_queue_deleted_dead_letters_total{namespace="good", name="mail", queue="mails"}', values: '3x90'}
+      - {series: 'redtier_policy_write_behind_age_seconds{namespace="bad", name="mail", cache="views"}', values: '0+60x30 0x59'}
+      - {series: 'redtier_policy_write_behind_changes{namespace="bad", name="mail", cache="views", state="dead"}', values: '0x15 1x74'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS)', eval_time: 9m, exp_samples: []}
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="RedtierQueueStalled", namespace="bad"}', value: 1}
+          - {labels: '{alertname="RedtierQueueDeadLetters", namespace="bad"}', value: 1}
+          - {labels: '{alertname="RedtierQueueDeadLettersDeleted", namespace="bad"}', value: 1}
+          - {labels: '{alertname="RedtierWriteBehindStalled", namespace="bad"}', value: 1}
+          - {labels: '{alertname="RedtierWriteBehindDeadLetters", namespace="bad"}', value: 1}
+      - {expr: 'count(ALERTS)', eval_time: 60m, exp_samples: []}
+
   - name: failovers that nobody has planned
     interval: 1m
     input_series:

@@ -169,6 +169,8 @@ alarms:
     certificateDays: 14
     # Number of seconds by which a RedisCluster is behind its source.
     sourceLagSeconds: 60
+    # Number of seconds for which a job has been due, or a write-behind change has been pending.
+    backlogSeconds: 600
 
 # Grafana dashboards, as ConfigMaps that the Grafana sidecar discovers by label.
 dashboards:

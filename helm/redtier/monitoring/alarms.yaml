@@ -241,6 +241,50 @@ groups:
           summary: A namespace exceeds its memory budget
           description: Namespace {{ $labels.namespace }} exceeded its memory budget on RedisCluster {{ $labels.rediscluster_namespace }}/{{ $labels.rediscluster }} in the last 10 minutes. While it does, its caches store no new values, and every miss goes to the origin.
           runbook_url: docs/runbooks.md#redtiernamespaceoverbudget
+      - alert: RedtierQueueStalled
+        expr: |
+          max by (namespace, name, queue) (redtier_policy_queue_age_seconds and redtier_policy_queue_paused == 0)
+            > 600 # backlogSeconds
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Jobs wait too long for a worker
+          description: The oldest job in queue {{ $labels.queue }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} has been due for {{ $value | humanizeDuration }}.
+          runbook_url: docs/runbooks.md#redtierqueuestalled
+      - alert: RedtierQueueDeadLetters
+        expr: |
+          max by (namespace, name, queue) (delta(redtier_policy_queue_jobs{state="dead"}[30m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Jobs have become dead letters
+          description: Queue {{ $labels.queue }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} has more dead letters than 30 minutes ago. These jobs do not run again until you retry them.
+          runbook_url: docs/runbooks.md#redtierqueuedeadletters
+      - alert: RedtierQueueDeadLettersDeleted
+        expr: |
+          max by (namespace, name, queue) (increase(redtier_policy_queue_deleted_dead_letters_total[30m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Dead letters are being deleted
+          description: Queue {{ $labels.queue }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} exceeds maxDeadLetters. Each further dead letter deletes the oldest one, with its payload.
+          runbook_url: docs/runbooks.md#redtierqueuedeadlettersdeleted
+      - alert: RedtierWriteBehindStalled
+        expr: |
+          max by (namespace, name, cache) (redtier_policy_write_behind_age_seconds)
+            > 600 # backlogSeconds
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Write-behind changes do not reach the origin
+          description: The oldest change in cache {{ $labels.cache }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} has been pending for {{ $value | humanizeDuration }}.
+          runbook_url: docs/runbooks.md#redtierwritebehindstalled
+      - alert: RedtierWriteBehindDeadLetters
+        expr: |
+          max by (namespace, name, cache) (delta(redtier_policy_write_behind_changes{state="dead"}[30m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Write-behind changes have become dead letters
+          description: Cache {{ $labels.cache }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} has more dead letters than 30 minutes ago. The origin lacks these changes.
+          runbook_url: docs/runbooks.md#redtierwritebehinddeadletters
       - alert: RedtierOperatorNotActing
         expr: absent(redtier_operator_acting == 1)
         for: 5m

@@ -1,12 +1,16 @@
 package io.redtier.operator.policy;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
+import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.queues.QueueMonitor;
+import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
 import io.redtier.operator.policy.usage.UsageMonitor;
@@ -24,6 +28,7 @@ public class PolicyController {
     private final PolicyRemoval policyRemoval;
     private final PolicyProblemMetrics problems;
     private final UsageMonitor usage;
+    private final QueueMonitor queues;
 
     public PolicyController(
             PolicyReconciliation reconciliation,
@@ -31,7 +36,9 @@ public class PolicyController {
             OrphanedUsers orphanedUsers,
             PolicyRemoval policyRemoval,
             PolicyProblemMetrics problems,
-            UsageMonitor usage) {
+            UsageMonitor usage,
+            QueueMonitor queues) {
+        this.queues = queues;
         this.reconciliation = reconciliation;
         this.watch = watch;
         this.orphanedUsers = orphanedUsers;
@@ -63,6 +70,16 @@ public class PolicyController {
         return update;
     }
 
+    private void updateMetrics(HasMetadata policy, boolean gone) {
+        problems.changed(policy, gone);
+        if (gone && policy instanceof CachePolicy) {
+            queues.forget(new PolicyId(
+                    PolicyKind.CACHE,
+                    policy.getMetadata().getNamespace(),
+                    policy.getMetadata().getName()));
+        }
+    }
+
     /** What has policies of a kind reconciled again. */
     <P extends CustomResource<?, PolicyStatus>> List<EventSource<?, P>> eventSources(PolicyKind kind) {
         return List.of(new PolicyEvents<>(kind));
@@ -87,7 +104,7 @@ public class PolicyController {
             super.start();
             watch.onAffected(kind, id -> propagateEvent(new ResourceID(id.name(), id.namespace())));
             policyRemoval.listen();
-            watch.onProblem(problems::changed);
+            watch.onProblem(PolicyController.this::updateMetrics);
             watch.start();
             policyRemoval.lookBack();
             orphanedUsers.start();
@@ -102,6 +119,7 @@ public class PolicyController {
             policyRemoval.stop();
             watch.stop();
             problems.clear();
+            queues.clear();
         }
     }
 }

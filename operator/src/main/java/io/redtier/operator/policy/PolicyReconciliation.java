@@ -9,7 +9,6 @@ import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
-import io.redtier.operator.policy.publish.QuotaRequests;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.rules.PolicyId;
@@ -34,7 +33,7 @@ public class PolicyReconciliation {
     private final PolicyPublication publication;
     private final PolicyReporter reporter;
     private final CachePurge emptying;
-    private final QuotaRequests quotas;
+    private final RedisQueries queries;
     private final SuspendedCaches suspended;
     private final PolicyUsage usage;
     private final Clock clock;
@@ -44,7 +43,7 @@ public class PolicyReconciliation {
             PolicyPublication publication,
             PolicyReporter reporter,
             CachePurge emptying,
-            QuotaRequests quotas,
+            RedisQueries queries,
             SuspendedCaches suspended,
             PolicyUsage usage,
             Clock clock) {
@@ -52,7 +51,7 @@ public class PolicyReconciliation {
         this.publication = publication;
         this.reporter = reporter;
         this.emptying = emptying;
-        this.quotas = quotas;
+        this.queries = queries;
         this.suspended = suspended;
         this.usage = usage;
         this.clock = clock;
@@ -101,11 +100,9 @@ public class PolicyReconciliation {
         if (!suspended.settle(policy, targets, before, status)) {
             return new Outcome(Optional.empty(), Optional.of(CachePurge.RETRY));
         }
-        status.setSubjectUsage(quotas.answer(
-                policy,
-                targets,
-                before,
-                request -> reporter.quotaReset(object, request, policy.options().topKeys())));
+        Optional<Duration> next = Stream.of(again, queries.addTo(status, object, policy, targets, before))
+                .flatMap(Optional::stream)
+                .min(Duration::compareTo);
         List<String> warnings = targets.stream()
                 .flatMap(result -> Stream.ofNullable(result.decisions().get(policy.id())))
                 .flatMap(decision -> decision.acceptance().warnings().stream())
@@ -116,7 +113,7 @@ public class PolicyReconciliation {
         if (emptied.isNew()) {
             reporter.emptied(object, emptied.emptied());
         }
-        return new Outcome(status.equals(before) ? Optional.empty() : Optional.of(status), again);
+        return new Outcome(status.equals(before) ? Optional.empty() : Optional.of(status), next);
     }
 
     private void show(CachePurge.Outcome emptied, Policy policy, PolicyStatus before, PolicyStatus status) {

@@ -35,6 +35,18 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
 
     /** A RedisCluster that serves, and of which the operator has never seen the Secret. */
     void redisClusterWithoutSecret(String namespace, String name, String memoryPolicy, String access) {
+        redisCluster(namespace, name, memoryPolicy, access, "{}");
+    }
+
+    /** As {@link #shop}, with a RedisCluster that accepts queues. */
+    void durableShop(String namespace) {
+        namespace(namespace, "");
+        redisCluster(namespace, "redis", "noeviction", "", "{mode: AppendOnly, size: 1Gi}");
+        secret(namespace, "redis");
+        deployment(namespace, "catalog");
+    }
+
+    private void redisCluster(String namespace, String name, String memoryPolicy, String access, String persistence) {
         apply(RedisCluster.class, """
                 metadata: {namespace: %s, name: %s}
                 spec:
@@ -42,7 +54,8 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
                   version: "7.0"
                   memory: {maxMemory: 64Mi, policy: %s}
                   access: {allowedNamespaces: {%s}}
-                """.formatted(namespace, name, memoryPolicy, access));
+                  persistence: %s
+                """.formatted(namespace, name, memoryPolicy, access, persistence));
         primary(namespace, name, redisHost);
     }
 

@@ -29,6 +29,7 @@ import io.redtier.operator.policy.publish.CachePurge;
 import io.redtier.operator.policy.publish.QuotaRequests;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
+import io.redtier.operator.policy.queues.QueueMonitor;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
@@ -50,6 +51,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -102,7 +104,7 @@ public final class PolicyWorld implements AutoCloseable {
     }
 
     private Operator start(KubernetesClient kubernetes) {
-        Settings settings = Settings.with(Map.of(
+        Map<String, String> properties = new HashMap<>(Map.of(
                 "redtier.redis.connect-timeout",
                 "10s",
                 "redtier.redis.read-timeout",
@@ -123,6 +125,8 @@ public final class PolicyWorld implements AutoCloseable {
                 Integer.toString(MOST_POLICIES),
                 "redtier.policy.namespace-reports",
                 Integer.toString(MOST_OF_REPORTS)));
+        properties.put("redtier.policy.backlog-every", "500ms");
+        Settings settings = Settings.with(properties);
         Clock clock = Clock.systemUTC();
         PolicyWatch watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
         PolicyReporter reporter =
@@ -151,6 +155,8 @@ public final class PolicyWorld implements AutoCloseable {
                 metrics,
                 settings.policy(),
                 clock);
+        QueueMonitor queues =
+                new QueueMonitor(watch, kubernetes, documents, reporter, metrics, settings.policy(), clock);
         PolicyReconciliation control = new PolicyReconciliation(
                 watch,
                 new PolicyPublication(
@@ -163,7 +169,7 @@ public final class PolicyWorld implements AutoCloseable {
                                 .operator()),
                 reporter,
                 emptying,
-                new QuotaRequests(watch, kubernetes, documents, clock),
+                new RedisQueries(new QuotaRequests(watch, kubernetes, documents, clock), queues, reporter),
                 suspended,
                 new PolicyUsage(watch, usage),
                 clock);
@@ -177,7 +183,7 @@ public final class PolicyWorld implements AutoCloseable {
                 .checkingCRDAndValidateLocalModel(false)
                 .withCloseClientOnStop(false));
         PolicyController controller = new PolicyController(
-                control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics), monitor);
+                control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics), monitor, queues);
         started.register(new CachePolicyReconciler(controller));
         started.register(new RateLimitPolicyReconciler(controller));
         started.start();

@@ -16,6 +16,10 @@ public interface PolicySettings {
     @WithDefault("30s")
     Duration sampleEvery();
 
+    /** How often the backlogs of queues and write-behind caches are read. */
+    @WithDefault("10s")
+    Duration backlogEvery();
+
     /** The pause after a first failed attempt to reach a primary; doubles with each further one. */
     @WithDefault("1s")
     Duration retryFirst();

@@ -52,17 +52,17 @@ public class QuotaRequests {
      */
     public SubjectUsageStatus answer(
             Policy policy, Collection<PublishResult> targets, PolicyStatus before, Consumer<QuotaRequest> onReset) {
-        if (policy.options().quotaRequest().isEmpty()) {
+        if (policy.options().request().isEmpty()) {
             return null;
         }
         SubjectUsageStatus last = before == null ? null : before.getSubjectUsage();
-        if (last != null && policy.options().quotaRequest().equals(last.getRequest())) {
+        if (last != null && policy.options().request().equals(last.getRequest())) {
             return last;
         }
         SubjectUsageStatus status = new SubjectUsageStatus();
-        status.setRequest(policy.options().quotaRequest());
+        status.setRequest(policy.options().request());
         status.setTime(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-        Optional<QuotaRequest> request = QuotaRequest.parse(policy.options().quotaRequest());
+        Optional<QuotaRequest> request = QuotaRequest.parse(policy.options().request());
         if (request.isEmpty()) {
             status.setError("the annotation " + QuotaRequest.ANNOTATION
                     + " is malformed; use show/<Unix time>/<limit>//<subject>, or kubectl redtier quota");

@@ -15,11 +15,9 @@ import io.redtier.runtime.limit.SubjectUsage;
 import io.redtier.runtime.protocol.ClusterNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,12 +78,12 @@ public class RedisDocuments {
             """;
 
     /** The library's own script. */
-    private static final String START_GENERATION = resource("/redtier/lua/cache_generation.lua");
+    private static final String START_GENERATION = LuaCall.library("cache_generation");
 
-    private static final String TAG_LOG = resource("/redtier/lua/" + TagCalls.LOG + ".lua");
-    private static final String TAG_GENERATION = resource("/redtier/lua/" + TagCalls.GENERATION + ".lua");
+    private static final String TAG_LOG = LuaCall.library(TagCalls.LOG);
+    private static final String TAG_GENERATION = LuaCall.library(TagCalls.GENERATION);
 
-    private static final String LIMITS = resource("/redtier/lua/limits.lua");
+    private static final String LIMITS = LuaCall.library("limits");
 
     /** The longest that a value may be loaded before it is stored with the generation from before. */
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);
@@ -210,12 +208,26 @@ public class RedisDocuments {
                 .forEach(call -> at(endpoint, redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
     }
 
-    private static String resource(String name) {
-        try (InputStream in = KeySchema.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Runs scripts in order, on one connection for as long as their keys are on one Redis node. Returns their replies. */
+    public List<Object> evalAll(ClusterEndpoint endpoint, List<LuaCall> calls) {
+        List<Object> replies = new ArrayList<>();
+        while (replies.size() < calls.size()) {
+            List<LuaCall> rest = calls.subList(replies.size(), calls.size());
+            replies.addAll(at(endpoint, redis -> evalUntilMoved(redis, rest)));
         }
+        return replies;
+    }
+
+    private static List<Object> evalUntilMoved(Jedis redis, List<LuaCall> calls) {
+        List<Object> replies = new ArrayList<>();
+        try {
+            calls.forEach(call -> replies.add(redis.eval(call.source(), call.keys(), call.arguments())));
+        } catch (JedisMovedDataException e) {
+            if (replies.isEmpty()) {
+                throw e;
+            }
+        }
+        return replies;
     }
 
     /** Removes a document; nothing happens if there is none. */

@@ -95,10 +95,13 @@ public record Policy(
      * @param keyPrefix of its caches, locks and queues; null for a RateLimitPolicy
      * @param suspended whether its limits let all through for now, or its caches ask the loader at every read
      * @param emptyRequest whose caches a person wants to be empty
-     * @param quotaRequest the value of the annotation of {@link QuotaRequest}, or an empty string
+     * @param request the annotation of a RateLimitPolicy's {@link QuotaRequest} or a CachePolicy's {@link #QUEUE_ANNOTATION}, or an
+     *     empty string
      */
     public record Options(
-            boolean topKeys, String keyPrefix, boolean suspended, EmptyRequest emptyRequest, String quotaRequest) {}
+            boolean topKeys, String keyPrefix, boolean suspended, EmptyRequest emptyRequest, String request) {
+        public static final String QUEUE_ANNOTATION = "redtier.io/queue";
+    }
 
     /**
      * One place in a policy that names a RedisCluster.

@@ -128,9 +128,7 @@ public final class PolicyReader {
                         keyPrefix,
                         PolicyFragment.isSuspended(spec),
                         emptyRequest(kind, metadata),
-                        kind == PolicyKind.RATE_LIMIT && metadata.getAnnotations() != null
-                                ? metadata.getAnnotations().getOrDefault(QuotaRequest.ANNOTATION, "")
-                                : ""));
+                        request(kind, metadata)));
     }
 
     private static List<String> doubts(JsonNode spec, PolicyPart part) {
@@ -143,6 +141,13 @@ public final class PolicyReader {
                     "spec.jwt: has no effect, because no limit uses a token; count by {from: Claim, name: sub}, or remove jwt");
         }
         return doubts;
+    }
+
+    private static String request(PolicyKind kind, ObjectMeta metadata) {
+        String annotation = kind == PolicyKind.CACHE ? Policy.Options.QUEUE_ANNOTATION : QuotaRequest.ANNOTATION;
+        return metadata.getAnnotations() == null
+                ? ""
+                : metadata.getAnnotations().getOrDefault(annotation, "");
     }
 
     private static EmptyRequest emptyRequest(PolicyKind kind, ObjectMeta metadata) {

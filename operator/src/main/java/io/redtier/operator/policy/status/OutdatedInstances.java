@@ -43,6 +43,7 @@ final class OutdatedInstances {
         Map<String, Set<String>> required = new TreeMap<>();
         part.limits().forEach((name, limit) -> required.put("spec.limits." + name, Features.of(limit)));
         part.caches().forEach((name, cache) -> required.put("spec.caches." + name, Features.of(cache)));
+        part.queues().forEach((name, queue) -> required.put("spec.queues." + name, Features.of(queue)));
         required.values().removeIf(Set::isEmpty);
         return required;
     }

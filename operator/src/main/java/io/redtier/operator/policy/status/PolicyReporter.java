@@ -13,6 +13,7 @@ import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.policy.EmptiedStatus;
+import io.redtier.operator.policy.model.QueueRequest;
 import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.rules.EmptyRequest;
 import io.redtier.operator.policy.rules.Policy;
@@ -216,6 +217,28 @@ public class PolicyReporter {
                 PolicyEvent.QUOTA_RESET,
                 "reset the usage of " + (nameSubject ? request.subject() : "a subject") + " in the limit "
                         + request.limit() + ", as requested by " + QuotaRequest.ANNOTATION);
+    }
+
+    /** Records a finished request to retry or discard dead letters. The Event names no job. */
+    public void deadLettersChanged(PolicyId policy, QueueRequest request, long count) {
+        boolean retried = request.action().retries();
+        if (count > 0) {
+            normal(
+                    policy,
+                    retried ? PolicyEvent.DEAD_LETTERS_RETRIED : PolicyEvent.DEAD_LETTERS_DISCARDED,
+                    (retried ? "retried " : "discarded ") + count + (count == 1 ? " dead letter" : " dead letters")
+                            + " of the queue " + request.queue() + ", as requested by " + QueueRequest.ANNOTATION);
+        }
+    }
+
+    /** Records that workers have deleted dead letters. */
+    public void deadLettersDeleted(PolicyId policy, String queue) {
+        normal(
+                policy,
+                PolicyEvent.DEAD_LETTERS_DELETED,
+                "the queue " + queue
+                        + " exceeded maxDeadLetters, so its oldest dead letters were deleted; retry or discard the"
+                        + " dead letters with kubectl redtier queue, or raise maxDeadLetters");
     }
 
     /** A policy is deleted although the API server refuses the document without it. */

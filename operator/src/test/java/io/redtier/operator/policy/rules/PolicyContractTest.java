@@ -98,6 +98,8 @@ class PolicyContractTest {
                 backoff: {initial: 1ms, factor: 1, max: 1h}
                 visibilityTimeout: 1s
                 keepCompleted: 1s
+                maxDeadLetters: 5
+                paused: true
             """);
 
     private static final PolicyDefinition LIMITS =
