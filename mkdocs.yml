@@ -43,6 +43,7 @@ nav:
       - tags.md
       - sidecar.md
       - local-api.md
+      - queue-operations.md
       - external-redis.md
       - patterns.md
       - Sample app: sample-app.md

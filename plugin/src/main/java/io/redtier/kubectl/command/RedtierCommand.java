@@ -27,6 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ApproveCommand.class,
             PurgeCommand.class,
             QuotaCommand.class,
+            QueueCommand.class,
             GatewayCommand.class,
             ReportCommand.class,
             PrepareRollbackCommand.class,

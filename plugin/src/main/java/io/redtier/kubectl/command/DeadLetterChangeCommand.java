@@ -1,0 +1,75 @@
+package io.redtier.kubectl.command;
+
+import io.redtier.kubectl.kube.ExitCode;
+import io.redtier.kubectl.kube.Kubectl;
+import io.redtier.kubectl.kube.PluginFailure;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Retries or discards dead letters. */
+abstract class DeadLetterChangeCommand extends ClusterCommand {
+    private static final int MAX_ID = 256;
+
+    private final String action;
+    private final String done;
+
+    @Mixin
+    private QueueTarget target;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "ID", description = "ID of the job.")
+    private String id;
+
+    @Option(names = "--all", description = "Select all jobs that became dead letters before this command.")
+    private boolean all;
+
+    @Mixin
+    private Consent consent;
+
+    @Mixin
+    private Patience patience;
+
+    DeadLetterChangeCommand(String action, String done) {
+        this.action = action;
+        this.done = done;
+    }
+
+    @Command(name = "retry", description = "Runs one or all dead letters again, from their first attempt.")
+    static final class Retry extends DeadLetterChangeCommand {
+        Retry() {
+            super("retry", "retried");
+        }
+    }
+
+    @Command(name = "discard", description = "Deletes one or all dead letters, with their payloads.")
+    static final class Discard extends DeadLetterChangeCommand {
+        Discard() {
+            super("discard", "discarded");
+        }
+    }
+
+    @Override
+    int run(Kubectl kubectl, Terminal terminal) {
+        if (all == (id != null) || (id != null && (id.isEmpty() || id.length() > MAX_ID))) {
+            throw new PluginFailure(
+                    ExitCode.USAGE, "pass either the ID of a job, which has 1 to " + MAX_ID + " characters, or --all");
+        }
+        target.get(kubectl);
+        consent.require(
+                terminal,
+                "Do you want to " + action + (all ? " all dead letters" : " the dead letter " + id) + " of the queue "
+                        + target.queue + "?");
+        long count = target.ask(kubectl, terminal, patience, all ? action + "-all" : action, all ? "" : id)
+                .getProcessed();
+        if (!all && count == 0) {
+            throw new PluginFailure(
+                    ExitCode.NOT_FOUND,
+                    "the queue " + target.queue + " had no dead letter '" + id
+                            + "' at the time of the request; list them with: kubectl redtier queue dead "
+                            + target.policy + " " + target.queue);
+        }
+        terminal.out().println(done + " " + count + (count == 1 ? " dead letter" : " dead letters"));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,108 @@
+package io.redtier.kubectl.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.crds.policy.CachePolicy;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The test plays the operator. */
+class QueueCommandsMockTest extends CommandFixture {
+    private static final String POLICY = """
+            apiVersion: redtier.io/v1alpha1
+            kind: CachePolicy
+            metadata: {name: mail, namespace: default}
+            spec:
+              clusterRef: {name: shop}
+              targetRefs: [{kind: Deployment, name: worker}]
+              keyPrefix: "mail:"
+              queues: {mails: {workers: 1}}
+            status: {}
+            """;
+
+    private CachePolicy stored() {
+        return client().resource(read(POLICY, CachePolicy.class)).get();
+    }
+
+    private String annotation() {
+        return stored().getMetadata().getAnnotations().get("redtier.io/queue");
+    }
+
+    private void reportStatus(String status) {
+        report(POLICY.replace("status: {}", "status: " + status), CachePolicy.class);
+    }
+
+    /** Answers the next request, and returns it. */
+    private CompletableFuture<String> answer(String fields) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    String request = Awaitility.await().atMost(PATIENCE).until(this::annotation, Objects::nonNull);
+                    String name = request.substring(0, request.indexOf("/mails/")) + "/mails";
+                    reportStatus("{queueRequest: {request: '" + name + "', completionTime: '2030-01-01T00:00:00Z', "
+                            + fields + "}}");
+                    return request;
+                },
+                task -> new Thread(task).start());
+    }
+
+    @BeforeEach
+    void createPolicy() {
+        client().resource(read(POLICY, CachePolicy.class)).create();
+    }
+
+    @AfterEach
+    void deletePolicy() {
+        client().resource(read(POLICY, CachePolicy.class)).delete();
+    }
+
+    @Test
+    void listsDeadLettersAsSafeTextAndRemovesTheRequest() {
+        CompletableFuture<String> request =
+                answer("deadLetters: [{id: m-1, attempts: 3, error: \"no \\e[2Jmailbox\"}]");
+
+        assertThat(kubectl.run("queue", "dead", "mail", "mails", "--skip=50", "--timeout=3m")
+                        .out())
+                .contains("m-1", "mailbox")
+                .doesNotContain("\u001b");
+
+        assertThat(request.join()).matches("list/[0-9.]+/mails/50");
+        assertThat(annotation()).isNull();
+    }
+
+    @Test
+    void aChangeNeedsOneSelectionAndDoesNotReplaceAnUnfinishedOne() {
+        assertThat(kubectl.run("queue", "discard", "mail", "mails", "--yes").err())
+                .contains("either the ID of a job");
+        assertThat(kubectl.run("queue", "discard", "mail", "mails", "--all").err())
+                .contains("--yes");
+        assertThat(kubectl.run("queue", "retry", "mail", "mail", "--all").err()).contains("did you mean 'mails'?");
+        CompletableFuture<String> request = answer("processed: 0");
+        assertThat(kubectl.run("queue", "retry", "mail", "mails", "a/b", "--yes", "--timeout=3m")
+                        .err())
+                .contains("no dead letter 'a/b'");
+        assertThat(request.join()).matches("retry/[0-9.]+/mails/a/b");
+
+        assertThat(kubectl.run("queue", "retry", "mail", "mails", "--all", "--yes", "--timeout=1s")
+                        .err())
+                .contains("the operator continues it");
+
+        assertThat(kubectl.run("queue", "dead", "mail", "mails").err()).contains("has not finished");
+        assertThat(annotation()).startsWith("retry-all/");
+    }
+
+    @Test
+    void aPauseNamesTheInstancesThatIgnoreIt() {
+        reportStatus(
+                "{observedGeneration: 9, queues: [{name: mails, waiting: 1000, paused: true, instancesIgnoringPause: [old-0]}]}");
+
+        assertThat(kubectl.run("queue", "pause", "mail", "mails", "--yes").err())
+                .contains("too old to obey the pause", "old-0");
+
+        assertThat(stored().getSpec().getQueues().get("mails").getPaused()).isTrue();
+        assertThat(kubectl.run("queue", "status", "mail").out()).contains("1000", "paused; too old to pause: old-0");
+    }
+}
