@@ -9,7 +9,7 @@ for ($client = $finished = $problem = null;; sleep(1)) {
         continue;
     }
     try {
-        $client ??= $connect[$way]();
+        $client = $way === 'cluster' ? $connect[$way]() : $client ?? $connect[$way]();
         foreach (range('a', 'l') as $key) {
             $client->set($key, $round) or throw new RuntimeException('SET was rejected');
         }
