@@ -73,7 +73,7 @@ final class BulkJobs {
         return new NewJob<>(
                 id == null ? UUID.randomUUID().toString() : id,
                 payload,
-                delay == null ? Duration.ZERO : Durations.parse(delay));
+                delay == null ? Duration.ZERO : Durations.parseExtended(delay));
     }
 
     private static String text(JsonParser parser, String member) throws IOException {
