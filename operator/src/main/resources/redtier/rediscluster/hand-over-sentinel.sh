@@ -69,6 +69,18 @@ knows_candidate() {
     END { judge(); exit !found }'
 }
 
+# Whether the sentinel $1 could promote a replica whose link is down, such as a former primary that has not copied this node yet.
+knows_unsynchronized() {
+  cli "$1" 26379 SENTINEL REPLICAS "$primary_name" | awk '
+    function judge() {
+      if (of["flags"] == "slave" && of["master-link-status"] != "ok" && of["slave-priority"] > 0 && of["last-ok-ping-reply"] < 5000) found = 1
+    }
+    NR % 2 { key = $0; next }
+    key == "name" { judge() }
+    { of[key] = $0 }
+    END { judge(); exit !found }'
+}
+
 # A busy one may need a moment to answer.
 state=$(replication)
 while [ -z "$state" ] && [ ! -e "$run/waiting" ] && has_time "$catch_up_seconds"; do
@@ -98,6 +110,10 @@ if [ -z "$sentinel" ]; then
   log "no sentinel can promote a replica now; they are left to notice that this primary is gone"
   exit 0
 fi
+
+# Such a replica soon catches up, or lowers its priority; see stale-data.sh.
+began=$(date +%s)
+while has_time 12 && knows_unsynchronized "$sentinel"; do sleep 0.5; done
 
 began=$(date +%s)
 [ "$(act "$POD_IP" 6379 CLIENT PAUSE "$pause_millis" WRITE)" = OK ] || resume "it does not say that writes wait"

@@ -48,6 +48,13 @@ public record SentinelEntry(Map<String, String> fields) {
                 && number("last-ok-ping-reply") < SILENT_MILLIS;
     }
 
+    /** Returns whether the sentinel could choose this replica. It does so even if the replica's link is down. */
+    public boolean isSelectable() {
+        return text("flags").equals("slave")
+                && !text("slave-priority").equals("0")
+                && number("last-ok-ping-reply") < SILENT_MILLIS;
+    }
+
     private boolean has(String flag) {
         return List.of(text("flags").split(",", -1)).contains(flag);
     }

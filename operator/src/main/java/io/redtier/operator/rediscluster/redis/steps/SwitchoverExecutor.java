@@ -134,8 +134,18 @@ public class SwitchoverExecutor {
                     + " is in TILT mode after a clock jump or CPU starvation, and takes no action for 30 s");
         }
         Set<String> wanted = step.replicas().stream().map(NodeView::ip).collect(Collectors.toSet());
-        boolean found = sentinel.sentinelReplicas(credentials.primaryName()).stream()
+        List<SentinelEntry> known = sentinel.sentinelReplicas(credentials.primaryName()).stream()
                 .map(SentinelEntry::new)
+                .toList();
+        // A former primary that has not copied its successor yet can have the highest offset, and would be chosen.
+        for (SentinelEntry replica : known) {
+            if (replica.isSelectable() && !wanted.contains(replica.address().host())) {
+                throw new StalePlanException(
+                        "the switchover waits, because " + step.sentinel().pod() + " could promote the replica at "
+                                + replica.address().host() + ", which is not in sync");
+            }
+        }
+        boolean found = known.stream()
                 .anyMatch(replica -> wanted.contains(replica.address().host()) && replica.isCandidate());
         if (!found) {
             throw new JedisDataException(step.sentinel().pod() + " does not know a replica that it can promote yet");

@@ -140,6 +140,21 @@ class SwitchoverIT {
         }
     }
 
+    @Test
+    void waitsWhileTheSentinelCouldPromoteAReplicaThatIsNotInSync() {
+        ClusterView view = view();
+        Switchover step = new Switchover(
+                view.nodes().get(0),
+                view.nodes().subList(1, 2),
+                view.sentinels().get(0),
+                "it is a test");
+
+        assertThatThrownBy(() -> new SwitchoverExecutor(connections).execute(step, credentials, successor -> {}))
+                .isInstanceOf(StalePlanException.class)
+                .hasMessageContaining(pods.ip("shop-2"));
+        assertThat(view().nodes().get(0).isPrimary()).isTrue();
+    }
+
     /** The sentinels take some 20 s to make a replica of the old primary by themselves. */
     @Test
     @Slow
