@@ -19,11 +19,25 @@ ahead = tonumber(ahead or 0)
 local oldest = redis.call('XRANGE', KEYS[1], '(' .. delivered, '+', 'COUNT', 1)[1]
 local since = oldest and tonumber(string.match(oldest[1], '^%d+'))
 
+-- Counts the overdue members among the first `most`, by bisection: the ACL rules for queues need not allow ZCOUNT.
 local function overdue(key, most)
-  local count = math.min(most, redis.call('ZCOUNT', key, '-inf', string.format('%.0f', now + ahead)))
-  if count > 0 then
-    local first = math.floor(tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2])) - ahead
-    since = math.min(since or first, first)
+  local function due_at(rank)
+    local score = redis.call('ZRANGE', key, rank, rank, 'WITHSCORES')[2]
+    return score and math.floor(tonumber(score)) - ahead or math.huge
+  end
+  local first = most > 0 and due_at(0) or math.huge
+  if first > now then
+    return 0
+  end
+  since = math.min(since or first, first)
+  local count = 1
+  while count < most do
+    local middle = math.floor((count + most) / 2)
+    if due_at(middle) <= now then
+      count = middle + 1
+    else
+      most = middle
+    end
   end
   return count
 end

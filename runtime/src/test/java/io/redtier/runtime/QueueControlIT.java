@@ -205,12 +205,13 @@ class QueueControlIT {
     void aPausedQueueCountsDueJobsAsWaitingAndRunsThemAfterItResumes() {
         Queue<String> mails = start(document(1, Duration.ofMinutes(1), 10_000, true));
         mails.work(job -> {});
-        mails.add(job("due").after(Duration.ofMillis(1)));
+        IntStream.range(0, 12)
+                .forEach(i -> mails.add(job("due" + i).after(i < 5 ? Duration.ofMillis(1) : Duration.ofHours(1))));
 
         soon().until(() -> mails.stats().oldestAge().toMillis() > 1500);
         assertThat(mails.stats())
                 .extracting(QueueStats::waiting, QueueStats::delayed)
-                .containsExactly(1L, 0L);
+                .containsExactly(5L, 7L);
 
         try (Jedis redis = REDIS.server().connect()) {
             String key = KeySchema.policyKey(Documents.WORKLOAD);
@@ -220,7 +221,7 @@ class QueueControlIT {
                             document(1, Duration.ofMinutes(1), 10_000, false).withGeneration(2)));
             redis.publish(key, "2");
         }
-        awaitState(mails, "due", JobInfo.State.Completed);
+        awaitState(mails, "due0", JobInfo.State.Completed);
     }
 
     @Test
