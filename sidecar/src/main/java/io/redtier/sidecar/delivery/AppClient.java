@@ -26,6 +26,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 /** Posts jobs to the app, for threads that wait for the response. Thread-safe. */
 final class AppClient {
     private static final int CONNECT_MILLIS = 5000;
+    private static final int POLL_MILLIS = 10;
     /** The policies' {@code workers} bound the connections. */
     private static final int MAX_CONNECTIONS = 10_000;
     /** Servers close idle connections after two seconds or more. */
@@ -142,6 +144,15 @@ final class AppClient {
             } catch (TimeoutException e) {
                 return Optional.empty();
             }
+        }
+
+        /** As {@link #await}, until the event loop has read what has arrived so far. A stalled sidecar is not the app's fault. */
+        Optional<Reply> awaitArrived() throws IOException, InterruptedException {
+            CountDownLatch polled = new CountDownLatch(1);
+            // The event loop polls its sockets before it runs a timer that it has set itself.
+            context.runOnContext(now -> context.owner().setTimer(POLL_MILLIS, fired -> polled.countDown()));
+            var unused = polled.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+            return await(Duration.ZERO);
         }
 
         /** Closes the connection if the response has not arrived. */

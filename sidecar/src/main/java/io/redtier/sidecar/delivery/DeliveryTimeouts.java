@@ -98,19 +98,26 @@ final class DeliveryTimeouts {
         return Duration.ofNanos(timer.since + timer.timeout - nanos.getAsLong());
     }
 
-    /** Ends a delivery if it has timed out, and returns whether it has. */
-    synchronized boolean expire(Timer timer) {
-        int index = inFlight.indexOf(timer);
-        if (nanos.getAsLong() - timer.since < timer.timeout || mayWait(timer, index)) {
+    /** Returns whether a delivery has timed out. One that is not sent yet cannot; the connect timeout bounds that time. */
+    synchronized boolean isOverdue(Timer timer) {
+        if (nanos.getAsLong() - timer.since < timer.timeout) {
             return false;
         }
-        if (index >= 0) {
-            inFlight.remove(index);
-            for (Timer later : inFlight.subList(index, inFlight.size())) {
-                later.timeoutsAhead++;
-                if (later.timeoutsAhead <= MAX_TIMEOUTS_AHEAD) {
-                    restart(later);
-                }
+        int index = inFlight.indexOf(timer);
+        return index >= 0 && !mayWait(timer, index);
+    }
+
+    /** Ends a delivery if it has timed out, and returns whether it has. */
+    synchronized boolean expire(Timer timer) {
+        if (!isOverdue(timer)) {
+            return false;
+        }
+        int index = inFlight.indexOf(timer);
+        inFlight.remove(index);
+        for (Timer later : inFlight.subList(index, inFlight.size())) {
+            later.timeoutsAhead++;
+            if (later.timeoutsAhead <= MAX_TIMEOUTS_AHEAD) {
+                restart(later);
             }
         }
         return true;
@@ -119,7 +126,7 @@ final class DeliveryTimeouts {
     private boolean mayWait(Timer timer, int index) {
         return !timer.started
                 && timer.timeoutsAhead <= MAX_TIMEOUTS_AHEAD
-                && inFlight.subList(0, Math.max(0, index)).stream().anyMatch(earlier -> !earlier.overtaken);
+                && inFlight.subList(0, index).stream().anyMatch(earlier -> !earlier.overtaken);
     }
 
     synchronized boolean isIdle() {

@@ -51,14 +51,17 @@ public final class RunningDelivery {
     Reply await(AppClient.Exchange exchange) throws IOException, InterruptedException, TimeoutException {
         Optional<Reply> reply = Optional.empty();
         try (exchange) {
-            reply = exchange.await(nextWait());
             while (reply.isEmpty()) {
-                if (timeouts.expire(timer)) {
+                extendIfDue();
+                if (!timeouts.isOverdue(timer)) {
+                    reply = exchange.await(nextWait());
+                    continue;
+                }
+                reply = exchange.awaitArrived();
+                if (reply.isEmpty() && timeouts.expire(timer)) {
                     throw new TimeoutException("the app neither responded nor reported progress for visibilityTimeout "
                             + Durations.format(timeout) + "; report progress, or raise visibilityTimeout");
                 }
-                extendIfDue();
-                reply = exchange.await(nextWait());
             }
             return reply.get();
         } finally {

@@ -26,6 +26,17 @@ class DeliveryTimeoutsTest {
     }
 
     @Test
+    void theTimeBeforeADeliveryIsSentDoesNotCount() {
+        Timer timer = timeouts.create(Duration.ofSeconds(3));
+        assertThat(expiresAfter(4, timer)).isFalse();
+
+        timeouts.sent(timer);
+
+        assertThat(expiresAfter(2, timer)).isFalse();
+        assertThat(expiresAfter(1, timer)).isTrue();
+    }
+
+    @Test
     void aDeliveryBehindALongJobGetsItsWholeTimeoutAfterwards() {
         Timer video = send(3600);
         Timer mail = send(30);
