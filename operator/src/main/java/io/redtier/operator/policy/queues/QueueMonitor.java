@@ -35,8 +35,9 @@ public class QueueMonitor {
     private static final Duration BETWEEN_STEPS = Duration.ofMillis(500);
 
     private final PolicyWatch watch;
-    private final QueueRedis redis;
-    private final QueueRequests requests;
+    private final ClusterEndpoints endpoints;
+    private final RedisDocuments documents;
+    private final EndpointBackoff backoff;
     private final PolicyReporter reporter;
     private final MeterRegistry registry;
     private final Duration interval;
@@ -54,11 +55,9 @@ public class QueueMonitor {
             PolicySettings settings,
             Clock clock) {
         this.watch = watch;
-        this.redis = new QueueRedis(
-                new ClusterEndpoints(watch, client),
-                documents,
-                new EndpointBackoff(clock, settings.retryFirst(), settings.backlogEvery()));
-        this.requests = new QueueRequests(redis, clock);
+        this.endpoints = new ClusterEndpoints(watch, client);
+        this.documents = documents;
+        this.backoff = new EndpointBackoff(clock, settings.retryFirst(), settings.backlogEvery());
         this.reporter = reporter;
         this.registry = registry;
         this.interval = settings.backlogEvery();
@@ -75,17 +74,19 @@ public class QueueMonitor {
             PolicyStatus status, Policy policy, Collection<PublishResult> targets, PolicyStatus before) {
         PolicyStatus last = before == null ? new PolicyStatus() : before;
         PolicyPart part = published(policy, targets);
-        QueueRequestStatus answer = requests.answer(
-                policy,
-                part.queues(),
-                last.getQueueRequest(),
-                (request, count) -> reporter.deadLettersChanged(policy.id(), request, count));
+        QueueRedis redis = new QueueRedis(endpoints, documents, backoff);
+        QueueRequestStatus answer = new QueueRequests(redis, clock)
+                .answer(
+                        policy,
+                        part.queues(),
+                        last.getQueueRequest(),
+                        (request, count) -> reporter.deadLettersChanged(policy.id(), request, count));
         status.setQueueRequest(answer);
         if (part.isEmpty()) {
             forget(policy.id());
             return Optional.empty();
         }
-        Backlogs backlogs = read(policy.id(), part, answer != null && !answer.equals(last.getQueueRequest()));
+        Backlogs backlogs = read(redis, policy.id(), part, answer != null && !answer.equals(last.getQueueRequest()));
         List<InstanceReport> instances = targets.stream()
                 .flatMap(target -> target.instances().reports().stream())
                 .toList();
@@ -118,7 +119,7 @@ public class QueueMonitor {
     }
 
     /** Reads Redis once in each interval, so that other reconciliations add no writes of the status. */
-    private Backlogs read(PolicyId id, PolicyPart part, boolean changed) {
+    private Backlogs read(QueueRedis redis, PolicyId id, PolicyPart part, boolean changed) {
         Observed known = observed.get(id);
         Instant now = clock.instant();
         if (!changed

@@ -7,16 +7,22 @@ import io.redtier.operator.policy.redis.LuaCall;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.rules.ClusterId;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Runs scripts on the Redis of a queue or a write-behind cache, and backs off from an unreachable one. Thread-safe. */
+/**
+ * Runs scripts on the Redis of a queue or a write-behind cache, and backs off from an unreachable one. For one reconciliation,
+ * because it remembers endpoints, whose lookup can call the API server.
+ */
 final class QueueRedis {
     private final ClusterEndpoints endpoints;
     private final RedisDocuments redis;
     private final EndpointBackoff backoff;
+    private final Map<ClusterId, ClusterEndpoints.Known> found = new HashMap<>();
 
     /** Says why Redis has not run the scripts. */
     static final class UnavailableException extends Exception {
@@ -36,7 +42,7 @@ final class QueueRedis {
     /** @param calls not empty; each reply must be a list */
     List<List<?>> eval(String clusterName, List<LuaCall> calls) throws UnavailableException {
         ClusterId cluster = ClusterId.parse(clusterName);
-        ClusterEndpoints.Known known = endpoints.find(Set.of(cluster));
+        ClusterEndpoints.Known known = found.computeIfAbsent(cluster, id -> endpoints.find(Set.of(id)));
         ClusterEndpoint endpoint = known.endpoints().get(cluster);
         if (endpoint == null) {
             throw new UnavailableException(cluster, known.problems().get(cluster));

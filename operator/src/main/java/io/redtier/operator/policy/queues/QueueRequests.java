@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Answers the annotation {@code redtier.io/queue}, one step in each reconciliation. Thread-safe. */
+/** Answers the annotation {@code redtier.io/queue}, one step in each reconciliation. */
 final class QueueRequests {
     /** Removes a list from the status if the plugin was interrupted before it removed the annotation. */
     private static final Duration LIST_LIFETIME = Duration.ofMinutes(1);
