@@ -19,7 +19,7 @@ final class DeadLetterOverflow {
     }
 
     void delete(StreamQueue.Site site, String id) {
-        if (!site.store().deleteSurplus(id)) {
+        if (!site.store().removal().deleteSurplus(id)) {
             return;
         }
         meters.deletedDeadLetter();

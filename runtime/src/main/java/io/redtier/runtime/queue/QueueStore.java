@@ -41,8 +41,6 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     private static final Script COMPLETE = timed("queue_end", "queue_complete");
     private static final Script FAIL = timed("queue_fail");
     private static final Script EXTEND = timed("queue_extend");
-    private static final Script DEAD = Script.load("queue_remove_dead", "queue_dead");
-    private static final Script CANCEL = timed("queue_cancel");
     private static final Script STATS = Script.load("queue_stats");
 
     private static Script timed(String... names) {
@@ -277,32 +275,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                 Repeat.PATIENT));
     }
 
-    /** Removes a job from the dead letters, to retry or discard it; false if it is none. */
-    boolean takeDead(String id, boolean again) {
-        return isOne(redis.eval(
-                DEAD,
-                List.of(keys.ready(), keys.dead(), keys.job(id)),
-                List.of(bytes(id), bytes(again ? 1 : 0), bytes(keys.base())),
-                Repeat.UNSAFE));
-    }
-
-    /** Deletes a dead letter, and counts that in Redis; false if it is none. */
-    boolean deleteSurplus(String id) {
-        return isOne(redis.eval(
-                DEAD,
-                List.of(keys.ready(), keys.dead(), keys.job(id), keys.meta()),
-                List.of(bytes(id), bytes(0), bytes(keys.base())),
-                Repeat.UNSAFE));
-    }
-
-    /** Deletes a waiting or delayed job; false if it is neither. Can take one round trip for each 1000 waiting jobs. */
-    boolean cancel(String id) {
-        List<String> named = List.of(keys.ready(), keys.delayed(), keys.meta(), keys.job(id));
-        Object reply = bytes("");
-        while (reply instanceof byte[] cursor) {
-            reply = redis.eval(CANCEL, named, List.of(bytes(id), cursor), Repeat.UNSAFE);
-        }
-        return isOne(reply);
+    JobRemoval removal() {
+        return new JobRemoval(redis, keys);
     }
 
     QueueStats stats() {

@@ -177,17 +177,17 @@ public final class StreamQueue<T> implements Queue<T> {
 
     @Override
     public boolean cancel(String id) {
-        return store().cancel(id);
+        return store().removal().cancel(id);
     }
 
     @Override
     public boolean requeue(String id) {
-        return store().takeDead(id, true);
+        return store().removal().takeDead(id, true);
     }
 
     @Override
     public boolean discard(String id) {
-        return store().takeDead(id, false);
+        return store().removal().takeDead(id, false);
     }
 
     @Override
