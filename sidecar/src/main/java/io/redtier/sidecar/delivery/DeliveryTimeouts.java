@@ -14,6 +14,8 @@ final class DeliveryTimeouts {
     private static final int MAX_TIMEOUTS_AHEAD = 4;
     /** An event loop serves its connections in rounds, so each other connection can overtake a delivery a few times. */
     private static final int ROUNDS = 3;
+    /** An app may start deliveries in any order if they wait together, or arrive within this time. */
+    private static final long REORDERING_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final LongSupplier nanos;
     /** In the order in which they were sent. */
@@ -26,10 +28,15 @@ final class DeliveryTimeouts {
     /** The timeout of one delivery. Guarded by its {@link DeliveryTimeouts}. */
     static final class Timer {
         private final long timeout;
+        /** Before the connection was opened. */
+        private final long created;
+
         private long since;
+        /** When the app last became free to start this delivery. */
+        private long turn;
         /** The app has reported progress, so the job does not wait. */
         private boolean started;
-        /** The app has served a later delivery, so this one does not keep others waiting. */
+        /** The app has served another delivery alongside, so this one does not keep others waiting. */
         private boolean overtaken;
 
         private int overtakings;
@@ -38,7 +45,12 @@ final class DeliveryTimeouts {
 
         private Timer(Duration timeout, long since) {
             this.timeout = timeout.toNanos();
+            this.created = since;
             this.since = since;
+        }
+
+        private boolean mayHaveStartedBefore(Timer earlier) {
+            return created - earlier.turn < REORDERING_NANOS;
         }
     }
 
@@ -51,6 +63,7 @@ final class DeliveryTimeouts {
         inFlight.remove(timer);
         inFlight.add(timer);
         timer.since = nanos.getAsLong();
+        timer.turn = timer.since;
         inFlight.forEach(each -> each.mostOthers = Math.max(each.mostOthers, inFlight.size() - 1));
     }
 
@@ -79,7 +92,7 @@ final class DeliveryTimeouts {
 
     private void overtake(int index) {
         for (Timer earlier : inFlight.subList(0, Math.max(0, index))) {
-            earlier.overtaken = true;
+            earlier.overtaken |= !inFlight.get(index).mayHaveStartedBefore(earlier);
             if (earlier.overtakings < ROUNDS * earlier.mostOthers) {
                 earlier.overtakings++;
                 restart(earlier);
@@ -90,6 +103,7 @@ final class DeliveryTimeouts {
     private void restart(Timer timer) {
         if (!timer.started) {
             timer.since = nanos.getAsLong();
+            timer.turn = timer.since;
         }
     }
 
@@ -100,7 +114,7 @@ final class DeliveryTimeouts {
 
     /** Returns whether a delivery has timed out. One that is not sent yet cannot; the connect timeout bounds that time. */
     synchronized boolean isOverdue(Timer timer) {
-        if (nanos.getAsLong() - timer.since < timer.timeout) {
+        if (!hasElapsed(timer)) {
             return false;
         }
         int index = inFlight.indexOf(timer);
@@ -123,10 +137,21 @@ final class DeliveryTimeouts {
         return true;
     }
 
+    private boolean hasElapsed(Timer timer) {
+        return nanos.getAsLong() - timer.since >= timer.timeout;
+    }
+
     private boolean mayWait(Timer timer, int index) {
-        return !timer.started
-                && timer.timeoutsAhead <= MAX_TIMEOUTS_AHEAD
-                && inFlight.subList(0, index).stream().anyMatch(earlier -> !earlier.overtaken);
+        if (timer.started || timer.timeoutsAhead > MAX_TIMEOUTS_AHEAD) {
+            return false;
+        }
+        if (inFlight.subList(0, index).stream().anyMatch(earlier -> !earlier.overtaken)) {
+            return true;
+        }
+        // A later delivery counts only within its own timeout, so that two deliveries cannot wait for each other.
+        return !timer.overtaken
+                && inFlight.subList(index + 1, inFlight.size()).stream()
+                        .anyMatch(later -> !later.overtaken && later.mayHaveStartedBefore(timer) && !hasElapsed(later));
     }
 
     synchronized boolean isIdle() {

@@ -50,10 +50,50 @@ class DeliveryTimeoutsTest {
 
     @Test
     void aLongJobDelaysNoTimeoutOnceTheAppHasServedAnotherAlongside() {
-        send(3600);
+        assertThat(expiresAfter(1, send(3600))).isFalse();
         timeouts.ended(send(30), true);
 
         assertThat(expiresAfter(30, send(30))).isTrue();
+    }
+
+    @Test
+    void aResponseToADeliverySentAtTheSameTimeDoesNotShowConcurrency() {
+        send(3600);
+        timeouts.ended(send(3600), true);
+
+        assertThat(expiresAfter(1000, send(30))).isFalse();
+    }
+
+    @Test
+    void aResponseToADeliveryThatWaitedBehindTheSameJobDoesNotShowConcurrency() {
+        Timer first = send(3600);
+        assertThat(expiresAfter(10, send(3600))).isFalse();
+        Timer third = send(3600);
+        timeouts.ended(first, true);
+        timeouts.ended(third, true);
+
+        assertThat(expiresAfter(1000, send(30))).isFalse();
+    }
+
+    @Test
+    void aDeliveryCanWaitBehindALongJobThatWasSentJustAfterIt() {
+        Timer mail = send(30);
+        Timer video = send(3600);
+        assertThat(expiresAfter(1000, mail)).isFalse();
+
+        timeouts.ended(video, true);
+
+        assertThat(expiresAfter(29, mail)).isFalse();
+        assertThat(expiresAfter(1, mail)).isTrue();
+    }
+
+    @Test
+    void aDeliveryDoesNotWaitBehindALongJobThatWasSentAfterItsStart() {
+        Timer mail = send(30);
+        assertThat(expiresAfter(1, mail)).isFalse();
+        send(3600);
+
+        assertThat(expiresAfter(29, mail)).isTrue();
     }
 
     @Test
