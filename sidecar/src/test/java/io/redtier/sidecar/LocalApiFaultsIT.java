@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,9 +100,11 @@ class LocalApiFaultsIT {
         awaitCompleted("idle", "before");
 
         app.stopListening();
-        // The library's workers claim jobs in a thread that is named after their queue.
-        patiently().until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().equals("redtier-queue-idle")));
+        // Only the queue's thread shows that the sidecar has noticed the closed port.
+        patiently().until(() -> Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().equals("redtier-delivery-idle"))
+                .flatMap(thread -> Arrays.stream(thread.getValue()))
+                .anyMatch(frame -> frame.getMethodName().equals("awaitApp")));
         app.behavior = job -> new Answer(app.received.size() == 2 ? 503 : 204, "");
         app.listen();
         add("idle", "after");
