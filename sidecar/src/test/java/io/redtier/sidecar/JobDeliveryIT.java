@@ -128,8 +128,9 @@ class JobDeliveryIT {
             return new Answer(204, "");
         };
         app.listen();
-        // First, because a job does not time out behind others.
+        // Alone, because a job does not time out while it may be waiting behind others.
         add("slow", "silent", "1");
+        awaitState("slow", "silent", "dead");
         patiently().until(() -> app.received.size() == 1);
         IntStream.range(0, 5).forEach(i -> add("mails", "m" + i, "1"));
         patiently().until(() -> app.received.size() == 4);
@@ -138,7 +139,6 @@ class JobDeliveryIT {
         assertThat(world.call("POST", "queues/mails/jobs/" + running + "/progress?percent=40")
                         .status())
                 .isEqualTo(204);
-        awaitState("slow", "silent", "dead");
 
         assertThat(world.call("POST", "queues/slow/jobs/silent/progress").problem())
                 .isEqualTo("409 job-lost");
