@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # sh redis-cli.sh WAY KIND; see run.sh. redis-cli connects anew for each command.
 finished=
 while sleep 1; do

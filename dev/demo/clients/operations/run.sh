@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Starts a busy and an idle instance of each client: sh run.sh WAY... The ways are service, sentinels and cluster.
 #
 # The scenario writes the name of a round to /tmp/round. Each instance then writes until it succeeds, and prints the line
