@@ -8,11 +8,11 @@ import io.redtier.runtime.queue.QueueStore.Claimed;
 
 /** What becomes of a job whose handler has not completed it. Pure. */
 enum AttemptEnd {
-    /** The job is waiting again, and the attempt is taken back. */
+    /** The job is waiting again, and the attempt does not count. */
     RETURNED,
     /** As {@link #RETURNED}, and the return counts toward {@link #MAX_TERMINATIONS}. */
     TERMINATED,
-    /** The job is delayed, and the attempt is taken back. */
+    /** The job is delayed, and the attempt does not count. */
     POSTPONED,
     /** The job is due immediately. The attempt counts toward {@link #MAX_TERMINATIONS} instead of {@code maxAttempts}. */
     SPARED,
