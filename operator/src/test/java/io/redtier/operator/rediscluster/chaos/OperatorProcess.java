@@ -100,10 +100,14 @@ final class OperatorProcess implements AutoCloseable {
 
     /** Returns when the process has ended. */
     private void listen(Writer output) throws IOException {
+        boolean controllerStarted = false;
+        boolean applicationStarted = false;
         try (BufferedReader lines = process.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 acts |= line.contains(ACTS);
-                running |= line.contains(ACTS);
+                controllerStarted |= line.contains(ACTS);
+                applicationStarted |= line.contains(UP);
+                running = controllerStarted && applicationStarted;
                 up |= line.contains(UP);
                 standsBy |= line.contains(STANDS_BY);
                 prepared |= line.contains(PREPARED);
@@ -144,7 +148,10 @@ final class OperatorProcess implements AutoCloseable {
         return acts && up;
     }
 
-    /** Returns whether the current process has started its controllers. */
+    /**
+     * Returns whether the current process has finished starting. Its first controller starts earlier, and shares the CPU with the
+     * rest of the start.
+     */
     boolean isRunning() {
         return running && process.isAlive();
     }
