@@ -124,8 +124,9 @@ kill_primary() {
   did "$pod has restarted" k wait --for=condition=Ready "pod/$pod" --timeout=150s
 }
 
+# A restarted operator shares the CPUs with 100 clients, and needs minutes for its start on two cores.
 await_failover() {
-  [ "$1" = one ] || until_true 120 is_replica "$1" "$(cat "$DEMO/killed-$1")" || untrue "$1 has not failed over"
+  [ "$1" = one ] || until_true 360 is_replica "$1" "$(cat "$DEMO/killed-$1")" || untrue "$1 has not failed over"
 }
 
 crash() { kill_primary "$1" && await_failover "$1"; }
@@ -135,7 +136,7 @@ scale_operator() {
   if [ "$1" = 0 ]; then
     did "the operator has stopped" kubectl -n redtier-system wait --for=delete pod --all --timeout=90s
   else
-    did "the operator runs again" kubectl -n redtier-system rollout status deployment redtier-operator --timeout=150s
+    did "the operator runs again" kubectl -n redtier-system rollout status deployment redtier-operator --timeout=360s
   fi
 }
 
