@@ -27,9 +27,11 @@
   <modules>
     <!-- The operator's tests take longest, so what they need comes first. -->
     <module>dev/testredis</module>
+    <module>crd-schema</module>
     <module>dev/devcluster</module>
     <module>runtime</module>
     <module>crds</module>
+    <module>policy-compiler</module>
     <module>dev/load</module>
     <module>relay</module>
     <module>operator</module>
@@ -133,6 +135,16 @@
       <dependency>
         <groupId>io.redtier</groupId>
         <artifactId>redtier-crds</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.redtier</groupId>
+        <artifactId>redtier-crd-schema</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.redtier</groupId>
+        <artifactId>redtier-policy-compiler</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

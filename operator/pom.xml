@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>io.redtier</groupId>
+      <artifactId>redtier-policy-compiler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
       <artifactId>redtier-relay</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -25,16 +25,12 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-crd-schema</artifactId>
     </dependency>
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-proto</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
     </dependency>
     <!-- The log of the program; whoever uses the module as a library brings its own. -->
     <dependency>
@@ -48,6 +44,13 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-crd-schema</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

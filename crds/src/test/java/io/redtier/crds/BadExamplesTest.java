@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.redtier.devcluster.schema.Cause;
-import io.redtier.devcluster.schema.InvalidObjectException;
+import io.redtier.crdschema.Cause;
+import io.redtier.crdschema.InvalidObjectException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.devcluster.schema.Descriptions;
+import io.redtier.crdschema.Descriptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

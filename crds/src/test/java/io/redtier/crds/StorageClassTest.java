@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.redtier.devcluster.schema.InvalidObjectException;
+import io.redtier.crdschema.InvalidObjectException;
 import org.junit.jupiter.api.Test;
 
 /** A typing error in a StorageClass can be corrected, as long as there is no data that would have to move. */

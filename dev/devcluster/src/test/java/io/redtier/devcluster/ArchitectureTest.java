@@ -39,7 +39,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule THE_API_SERVER_STANDS_ALONE = noClasses()
             .that()
-            .resideInAnyPackage("io.redtier.devcluster.apiserver..", "io.redtier.devcluster.schema..")
+            .resideInAPackage("io.redtier.devcluster.apiserver..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

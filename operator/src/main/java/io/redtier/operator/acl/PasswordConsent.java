@@ -2,6 +2,7 @@ package io.redtier.operator.acl;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.UseConsent;
 import io.redtier.crds.conditions.FeatureConditions.PasswordSecretsAllowed;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.AuthSpec;
@@ -9,7 +10,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SecretKeyRef;
 import io.redtier.crds.rediscluster.UserSpec;
-import io.redtier.operator.UseConsent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.redtier.operator.externalredis;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.SecretRef;
+import io.redtier.crds.UseConsent;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalAuth;
 import io.redtier.crds.externalredis.ExternalRedis;
@@ -10,7 +11,6 @@ import io.redtier.crds.externalredis.ExternalSentinel;
 import io.redtier.crds.externalredis.ExternalTls;
 import io.redtier.crds.externalredis.LoginSecretRef;
 import io.redtier.operator.PasswordEntry;
-import io.redtier.operator.UseConsent;
 import io.redtier.operator.connection.Requester;
 import io.redtier.operator.connection.Transport;
 import java.util.ArrayList;

@@ -7,8 +7,8 @@ import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.CachePolicy;
-import io.redtier.operator.policy.rules.PolicyKind;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

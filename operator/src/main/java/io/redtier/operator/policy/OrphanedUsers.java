@@ -2,6 +2,7 @@ package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.DaemonThreads;
 import io.redtier.operator.acl.UserRemoval;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -9,7 +10,6 @@ import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;

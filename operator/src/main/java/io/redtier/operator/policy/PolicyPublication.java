@@ -1,5 +1,7 @@
 package io.redtier.operator.policy;
 
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.network.ClusterDomain;
@@ -8,8 +10,6 @@ import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.status.PolicyAncestors;
 import io.redtier.operator.policy.status.PolicyStatuses;
 import io.redtier.operator.policy.status.SidecarWarnings;

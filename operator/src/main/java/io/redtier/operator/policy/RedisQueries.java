@@ -1,12 +1,12 @@
 package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.QuotaRequests;
 import io.redtier.operator.policy.queues.QueueMonitor;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.status.PolicyReporter;
 import jakarta.inject.Singleton;
 import java.time.Duration;

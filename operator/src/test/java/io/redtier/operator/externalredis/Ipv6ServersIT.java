@@ -5,13 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.publish.Bindings;
-import io.redtier.operator.policy.rules.ClusterFacts;
-import io.redtier.operator.policy.rules.ExternalPolicies;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;

@@ -14,6 +14,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.rules.Acceptance;
+import io.redtier.compiler.rules.Resolution;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.WorkloadLogins;
@@ -23,9 +25,6 @@ import io.redtier.operator.connection.Transport;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.Acceptance;
-import io.redtier.operator.policy.rules.ExternalPolicies;
-import io.redtier.operator.policy.rules.Resolution;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.usage.ClusterSampler;

@@ -3,10 +3,10 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.policy.publish.Bindings.Binding;
 import io.redtier.operator.policy.publish.WorkloadUsers.Login;
-import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.runtime.document.ClusterEntry.Mode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

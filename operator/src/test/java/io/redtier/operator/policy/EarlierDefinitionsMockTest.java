@@ -2,9 +2,9 @@ package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.crds.ClusterKind;
 import io.redtier.devcluster.EmbeddedCluster;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import java.io.IOException;
 import java.nio.file.Files;

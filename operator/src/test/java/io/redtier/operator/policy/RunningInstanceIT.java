@@ -3,14 +3,14 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations;
+import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.model.Generations;
-import io.redtier.operator.policy.model.Generations.Published;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.RedisDocumentSync;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.ClusterEntry;

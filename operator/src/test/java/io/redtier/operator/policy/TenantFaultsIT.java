@@ -3,6 +3,7 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.connection.ConnectionDeniedException;
 import io.redtier.operator.connection.NodeConnector;
@@ -13,7 +14,6 @@ import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.RedisDocumentSync;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.usage.ClusterSampler;
 import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.KeyOwners;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.redtier.crds.UseConsent;
 import io.redtier.crds.rediscluster.SourcePhase;
-import io.redtier.operator.UseConsent;
 import io.redtier.operator.externalredis.ForeignServers;
 import java.time.Duration;
 import org.awaitility.core.ThrowingRunnable;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.redtier.devcluster.schema.CrdSchemaTest;
+import io.redtier.crdschema.CrdSchemaTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package io.redtier.operator.migration.follow;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.crds.UseConsent;
 import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
 import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.UseConsent;
 import io.redtier.operator.externalredis.ManagedServers;
 import io.redtier.operator.migration.Migration;
 import io.redtier.operator.migration.SourceCheck;

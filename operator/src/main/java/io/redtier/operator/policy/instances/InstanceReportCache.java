@@ -1,7 +1,7 @@
 package io.redtier.operator.policy.instances;
 
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.status.EnforcementProgress;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;

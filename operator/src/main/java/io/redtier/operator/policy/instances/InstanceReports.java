@@ -1,13 +1,13 @@
 package io.redtier.operator.policy.instances;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.operator.policy.watch.ReadyPods;

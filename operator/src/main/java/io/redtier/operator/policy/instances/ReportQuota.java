@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.instances;
 
-import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.runtime.document.Workload;
 import java.util.HashMap;
 import java.util.List;

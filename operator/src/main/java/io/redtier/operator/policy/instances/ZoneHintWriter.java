@@ -2,14 +2,14 @@ package io.redtier.operator.policy.instances;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.ReplicaReads;
 import io.redtier.operator.Labels;
 import io.redtier.operator.network.Zones;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.policy.watch.ReadyPods;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.KeySchema;

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.model;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalAuth;
@@ -17,7 +18,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RotationSpec;
 import io.redtier.operator.acl.PasswordRotation;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;

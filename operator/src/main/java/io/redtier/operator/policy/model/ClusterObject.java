@@ -1,12 +1,12 @@
 package io.redtier.operator.policy.model;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.externalredis.OwnUserNames;
-import io.redtier.operator.policy.rules.ClusterFacts;
 import io.redtier.runtime.document.Workload;
 
 /**

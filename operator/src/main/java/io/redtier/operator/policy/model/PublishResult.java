@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.model;
 
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.Resolution.Decision;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;

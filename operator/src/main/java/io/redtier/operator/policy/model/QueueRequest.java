@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.model;
 
-import io.redtier.operator.policy.rules.Policy;
+import io.redtier.compiler.rules.Policy;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;

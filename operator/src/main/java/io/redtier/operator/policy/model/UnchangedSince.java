@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.model;
 
-import io.redtier.operator.policy.routes.RouteTables;
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.compiler.routes.RouteTables;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,10 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.compiler.rules.ClusterFacts;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.crds.ClusterKind;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.operator.SecretData;
@@ -9,10 +13,6 @@ import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.operator.policy.publish.WorkloadUsers.Login;
 import io.redtier.operator.policy.redis.DocumentSigner;
-import io.redtier.operator.policy.rules.ClusterFacts;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.DocumentSignature;

@@ -1,6 +1,11 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.EmptyRequest;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyPart;
+import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition;
@@ -9,11 +14,6 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.EmptyRequest;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyPart;
-import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.TagNames;

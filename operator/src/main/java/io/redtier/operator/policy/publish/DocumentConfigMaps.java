@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.redtier.operator.policy.model.Generations.Published;
+import io.redtier.compiler.rules.Generations.Published;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.policy.model.PublishedObjects;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.runtime.document.PolicyDocument;

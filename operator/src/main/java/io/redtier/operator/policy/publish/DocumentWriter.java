@@ -1,17 +1,18 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.compiler.rules.ClusterFacts;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations;
+import io.redtier.compiler.rules.Generations.Published;
+import io.redtier.compiler.rules.KeyPermissions;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.Resolution;
+import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.model.Generations;
-import io.redtier.operator.policy.model.Generations.Published;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.ClusterFacts;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.Resolution;
-import io.redtier.operator.policy.rules.WorkloadInputs;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.publish;
 
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.crds.externalredis.ExternalEndpoint;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
@@ -9,7 +10,6 @@ import io.redtier.operator.externalredis.ExternalAccess;
 import io.redtier.operator.externalredis.ExternalAccess.Login;
 import io.redtier.operator.policy.model.ClusterConnection;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.rules.ClusterId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

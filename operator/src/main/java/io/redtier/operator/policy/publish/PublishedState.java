@@ -1,11 +1,11 @@
 package io.redtier.operator.policy.publish;
 
-import io.redtier.operator.policy.model.Generations;
-import io.redtier.operator.policy.model.Generations.Published;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations;
+import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.operator.policy.model.UnchangedSince;
 import io.redtier.operator.policy.redis.DocumentSigner;
 import io.redtier.operator.policy.redis.RedisDocumentSync;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.operator.policy.watch.PublishedDocuments.Recalled;
 import io.redtier.runtime.document.PolicyDocument;

@@ -1,14 +1,14 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.Suspended;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import jakarta.enterprise.context.ApplicationScoped;

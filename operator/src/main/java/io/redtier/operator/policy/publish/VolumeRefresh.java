@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.policy.watch.ReadyPods;
 import io.redtier.runtime.document.Workload;
 import java.net.HttpURLConnection;

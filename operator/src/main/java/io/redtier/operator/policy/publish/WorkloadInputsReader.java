@@ -1,15 +1,15 @@
 package io.redtier.operator.policy.publish;
 
-import io.redtier.operator.policy.routes.NamespaceRoutes;
-import io.redtier.operator.policy.routes.RateLimitService;
-import io.redtier.operator.policy.routes.RouteRef;
-import io.redtier.operator.policy.rules.ClusterFacts;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.PolicyPart;
-import io.redtier.operator.policy.rules.WorkloadInputs;
-import io.redtier.operator.policy.rules.WorkloadInputs.Presence;
+import io.redtier.compiler.routes.NamespaceRoutes;
+import io.redtier.compiler.routes.RateLimitService;
+import io.redtier.compiler.routes.RouteRef;
+import io.redtier.compiler.rules.ClusterFacts;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.PolicyPart;
+import io.redtier.compiler.rules.WorkloadInputs;
+import io.redtier.compiler.rules.WorkloadInputs.Presence;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;

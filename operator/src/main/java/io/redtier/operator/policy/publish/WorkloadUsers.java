@@ -1,6 +1,8 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.RandomPassword;
@@ -10,8 +12,6 @@ import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.policy.model.ClusterConnection.PasswordChange;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PublishedObjects;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.WorkloadInputs;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.runtime.document.PolicyDocument;

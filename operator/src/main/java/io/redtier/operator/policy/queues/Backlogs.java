@@ -2,8 +2,8 @@ package io.redtier.operator.policy.queues;
 
 import static io.redtier.operator.policy.queues.QueueRedis.number;
 
+import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.operator.policy.redis.LuaCall;
-import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.QueueEntry;

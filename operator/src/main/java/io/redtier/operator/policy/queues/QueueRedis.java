@@ -1,11 +1,11 @@
 package io.redtier.operator.policy.queues;
 
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.LuaCall;
 import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.rules.ClusterId;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.queues;
 
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.DeadLetterStatus;
 import io.redtier.crds.policy.QueueRequestStatus;
 import io.redtier.operator.policy.model.QueueRequest;
 import io.redtier.operator.policy.queues.QueueRedis.UnavailableException;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.QueueEntry;
 import java.time.Clock;

@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.redtier.compiler.routes.RateLimitService;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.Labels;
 import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimits;
@@ -21,8 +23,6 @@ import io.redtier.operator.image.ProxyEnvironment;
 import io.redtier.operator.image.SidecarImage;
 import io.redtier.operator.image.TracingEnvironment;
 import io.redtier.operator.mesh.MeshSettings;
-import io.redtier.operator.policy.routes.RateLimitService;
-import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.redis;
 
-import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.compiler.rules.ClusterId;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.redtier.operator.policy.redis;
 
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.model.Generations.Published;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;

@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.InstancesDegraded;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.UnusableNode;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.redtier.operator.policy.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.Resolution.Decision;
+import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.PublishedDocument;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.Resolution.Decision;
-import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,5 +1,9 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.routes.RateLimitService;
+import io.redtier.compiler.routes.RouteRef;
+import io.redtier.compiler.routes.RouteTables;
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.GatewayConnected;
 import io.redtier.crds.conditions.PolicyConditions.ServiceReady;
@@ -10,10 +14,6 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RouteStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
-import io.redtier.operator.policy.routes.RateLimitService;
-import io.redtier.operator.policy.routes.RouteRef;
-import io.redtier.operator.policy.routes.RouteTables;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.RouteEntry;

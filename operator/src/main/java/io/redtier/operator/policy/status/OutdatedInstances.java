@@ -1,9 +1,9 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.PolicyPart;
 import io.redtier.runtime.document.Features;
 import java.util.Collection;
 import java.util.Map;

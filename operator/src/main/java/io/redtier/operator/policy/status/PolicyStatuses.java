@@ -1,5 +1,11 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.rules.Acceptance;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PublishedNames;
+import io.redtier.compiler.rules.Resolution.Decision;
+import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.StatusCondition;
@@ -8,12 +14,6 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.PublishedDocument;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
-import io.redtier.operator.policy.rules.Acceptance;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PublishedNames;
-import io.redtier.operator.policy.rules.Resolution.Decision;
-import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.GitOpsConditions;

@@ -1,13 +1,13 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.CacheStatus;
 import io.redtier.crds.policy.LimitStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.TopKey;
 import io.redtier.crds.usage.HotKey;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.usage.KeyNames;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.InstanceReport;

@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.status;
 
-import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.OnRedisFailure;
 import java.util.Collection;

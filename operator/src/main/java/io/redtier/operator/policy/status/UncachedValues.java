@@ -1,9 +1,9 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.ValuesNotCached;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.Policy;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

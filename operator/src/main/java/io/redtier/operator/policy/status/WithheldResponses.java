@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.ResponsesNotCached;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import java.util.Collection;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.redtier.operator.policy.usage;
 
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.KeyClaim;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.PolicyKind;
-import io.redtier.operator.policy.rules.PolicyPart;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.PolicyKind;
+import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.Owner;
 import io.redtier.operator.usage.Owner.Part;

@@ -1,13 +1,13 @@
 package io.redtier.operator.policy.usage;
 
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.conditions.SharedConditions.BudgetExceeded;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.usage.PolicyUsageStatus;
 import io.redtier.operator.policy.model.ClusterObject;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyKind;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.usage.ClusterUsage;

@@ -1,6 +1,9 @@
 package io.redtier.operator.policy.usage;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redtier.compiler.rules.ClusterFacts.NamespaceAccess;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.CacheStatus;
@@ -11,9 +14,6 @@ import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.externalredis.ManagedServers;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.ClusterObject;
-import io.redtier.operator.policy.rules.ClusterFacts.NamespaceAccess;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.usage.Advisor;
 import io.redtier.operator.usage.Budgets;

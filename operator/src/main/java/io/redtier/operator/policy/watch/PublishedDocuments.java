@@ -1,13 +1,13 @@
 package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations.Published;
+import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.acl.WorkloadUser;
-import io.redtier.operator.policy.model.Generations.Published;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.KeyClaim;
-import io.redtier.operator.policy.rules.PublishedNames;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -15,7 +15,6 @@ import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -52,10 +51,7 @@ public final class PublishedDocuments {
 
     /** The RedisClusters that a document names, without aliases. */
     public static Set<ClusterId> clusters(PolicyDocument document) {
-        Set<ClusterId> clusters = new TreeSet<>();
-        document.clusters().keySet().forEach(name -> clusters.add(ClusterId.parse(name)));
-        document.clusterAliases().keySet().forEach(alias -> clusters.remove(ClusterId.parse(alias)));
-        return clusters;
+        return ClusterId.allOf(document);
     }
 
     /**

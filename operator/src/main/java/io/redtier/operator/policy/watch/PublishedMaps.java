@@ -2,8 +2,8 @@ package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.redtier.compiler.rules.Policy;
 import io.redtier.operator.policy.model.PublishedObjects;
-import io.redtier.operator.policy.rules.Policy;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyId;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyId;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;
 import java.time.Instant;

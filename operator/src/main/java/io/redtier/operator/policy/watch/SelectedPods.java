@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.redtier.operator.policy.rules.PublishedNames;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.KeyClaim;
 import io.redtier.operator.acl.UserRemoval;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.policy.model.PublishedObjects;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.KeyClaim;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
 import java.util.HashMap;

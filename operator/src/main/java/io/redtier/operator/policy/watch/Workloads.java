@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
-import io.redtier.operator.policy.routes.RateLimitService;
+import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.tls;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.UseConsent;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.UseConsent;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;

@@ -2,9 +2,9 @@ package io.redtier.operator.rediscluster.tls;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.redtier.crds.UseConsent;
 import io.redtier.crds.rediscluster.CertManagerSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.UseConsent;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.redtier.operator.policy.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.ClusterId;
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;

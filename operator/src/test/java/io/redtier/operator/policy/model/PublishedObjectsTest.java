@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.PolicyKind;
 import org.junit.jupiter.api.Test;
 
 class PublishedObjectsTest {

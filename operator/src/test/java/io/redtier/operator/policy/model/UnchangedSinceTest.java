@@ -2,8 +2,8 @@ package io.redtier.operator.policy.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.PolicyKind;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.operator.policy.status.RecentActivityTest;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.LimitEntry;

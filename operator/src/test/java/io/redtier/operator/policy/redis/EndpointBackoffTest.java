@@ -2,8 +2,8 @@ package io.redtier.operator.policy.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.ManualClock;
-import io.redtier.operator.policy.rules.ClusterId;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

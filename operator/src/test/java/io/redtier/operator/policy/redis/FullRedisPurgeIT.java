@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.rules.PolicyReader;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.TagCalls;

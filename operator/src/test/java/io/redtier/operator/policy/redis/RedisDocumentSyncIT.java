@@ -3,14 +3,14 @@ package io.redtier.operator.policy.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations;
+import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.model.Generations;
-import io.redtier.operator.policy.model.Generations.Published;
-import io.redtier.operator.policy.rules.ClusterId;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;

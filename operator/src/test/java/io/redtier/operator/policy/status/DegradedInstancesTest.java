@@ -10,8 +10,8 @@ import static io.redtier.operator.policy.status.PolicyStatusSamples.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.policy.PolicyStatus;
-import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.InstanceReport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -13,9 +13,9 @@ import static io.redtier.operator.policy.status.PolicyStatusSamples.runs;
 import static io.redtier.operator.policy.status.PolicyStatusSamples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.operator.policy.rules.Resolution.InForce;
 import io.redtier.runtime.document.InstanceReport;
 import java.util.List;
 import java.util.Map;

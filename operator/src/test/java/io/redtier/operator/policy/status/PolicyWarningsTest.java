@@ -3,13 +3,13 @@ package io.redtier.operator.policy.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyReader;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;

@@ -2,18 +2,18 @@ package io.redtier.operator.policy.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.routes.Attachment;
+import io.redtier.compiler.rules.EmptyRequest;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyId;
+import io.redtier.compiler.rules.PolicyKind;
+import io.redtier.compiler.rules.PolicyPart;
+import io.redtier.compiler.rules.Targets;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.LimitStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.operator.policy.routes.Attachment;
-import io.redtier.operator.policy.rules.EmptyRequest;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyId;
-import io.redtier.operator.policy.rules.PolicyKind;
-import io.redtier.operator.policy.rules.PolicyPart;
-import io.redtier.operator.policy.rules.Targets;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
 import io.redtier.runtime.document.LimitEntry;

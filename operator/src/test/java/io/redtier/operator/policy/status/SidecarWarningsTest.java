@@ -3,10 +3,10 @@ package io.redtier.operator.policy.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.routes.RateLimitService;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.operator.policy.routes.RateLimitService;
-import io.redtier.operator.policy.rules.Policy;
-import io.redtier.operator.policy.rules.PolicyReader;
 import io.redtier.operator.webhook.InjectedPod;
 import io.redtier.runtime.document.Workload;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.redtier.operator.policy.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.operator.policy.rules.ClusterId;
-import io.redtier.operator.policy.rules.KeyClaim;
-import io.redtier.operator.policy.rules.PolicyReader;
 import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.Owner;
 import io.redtier.runtime.document.KeySchema;

@@ -2,7 +2,7 @@ package io.redtier.operator.rediscluster.tls;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.redtier.operator.UseConsent;
+import io.redtier.crds.UseConsent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

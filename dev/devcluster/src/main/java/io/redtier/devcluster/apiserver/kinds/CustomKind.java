@@ -1,7 +1,7 @@
 package io.redtier.devcluster.apiserver.kinds;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.redtier.devcluster.schema.CrdSchema;
+import io.redtier.crdschema.CrdSchema;
 
 /**
  * One served version of a CustomResourceDefinition.

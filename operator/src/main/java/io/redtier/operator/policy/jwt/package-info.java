@@ -1,2 +1,0 @@
-/** The token issuers of a RateLimitPolicy: reads their public keys from Secrets. Pure. */
-package io.redtier.operator.policy.jwt;

@@ -1,2 +1,0 @@
-/** Decides which policies are accepted, and merges them into documents. No I/O. */
-package io.redtier.operator.policy.rules;

@@ -1,0 +1,2 @@
+/** The token issuers of a RateLimitPolicy: reads their public keys from Secrets. Pure. */
+package io.redtier.compiler.jwt;

@@ -1,0 +1,36 @@
+package io.redtier.compiler.rules;
+
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Permissions for keys that a workload needs on each RedisCluster. Pure and thread-safe. */
+public final class KeyPermissions {
+
+    private KeyPermissions() {}
+
+    /** The prefixes of the keys (and channels) of everything in a document, by the clusters that it names. */
+    public static Map<ClusterId, SortedSet<String>> of(PolicyDocument document) {
+        Map<ClusterId, SortedSet<String>> prefixes = new TreeMap<>();
+        ClusterId.allOf(document).forEach(cluster -> prefixes.put(cluster, new TreeSet<>()));
+        KeyClaim.of(document).forEach(claim -> add(prefixes, claim.cluster().text(), claim.prefix()));
+        document.limits().values().forEach(limit -> add(prefixes, limit.cluster(), limits(limit.policy())));
+        return prefixes;
+    }
+
+    private static void add(Map<ClusterId, SortedSet<String>> prefixes, String cluster, String prefix) {
+        SortedSet<String> ofCluster = prefixes.get(ClusterId.parse(cluster));
+        if (ofCluster != null) {
+            ofCluster.add(prefix);
+        }
+    }
+
+    /** One for all limits of a policy: adding one to it changes nobody's rights. */
+    private static String limits(String policy) {
+        int slash = policy.indexOf('/');
+        return KeySchema.limitsPrefix(policy.substring(0, slash), policy.substring(slash + 1));
+    }
+}

@@ -1,0 +1,109 @@
+package io.redtier.compiler.rules;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.CacheEntry.StampedeProtection;
+import io.redtier.runtime.document.CacheEntry.Strategy;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/** A document of one policy's entries alone, built as JSON to be checked by the document's decoder. */
+final class PolicyFragment {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The shortest that there is. */
+    private static final Duration GONE_AT_ONCE = Duration.ofMillis(1);
+
+    private final PolicyId id;
+    private final ObjectNode root = JSON.createObjectNode();
+
+    PolicyFragment(PolicyId id) {
+        this.id = id;
+        root.put("schemaVersion", PolicyDocument.SCHEMA_VERSION).put("generation", 0);
+        root.putObject("workload")
+                .put("namespace", id.namespace())
+                .put("kind", id.kind().text())
+                .put("name", id.name());
+    }
+
+    /** Adds an entry with its origin and returns it for completion. */
+    ObjectNode add(String section, String name, ClusterId cluster, JsonNode spec) {
+        // The decoder wants every cluster described; whether it exists and how it is reached is not decided here.
+        root.withObjectProperty("clusters")
+                .putObject(cluster.text())
+                .put("mode", "Standalone")
+                .putArray("endpoints")
+                .add("unknown:1");
+        ObjectNode entry = root.withObjectProperty(section).putObject(name);
+        if (spec.isObject()) {
+            entry.setAll((ObjectNode) spec.deepCopy());
+        }
+        entry.remove("clusterRef");
+        entry.put("cluster", cluster.text());
+        entry.put("policy", id.source());
+        return entry;
+    }
+
+    /** Adds what a limit takes from its policy. */
+    void limit(ObjectNode entry, String name, JsonNode policySpec) {
+        entry.put("keyPrefix", KeySchema.limitPrefix(id.namespace(), id.name(), name));
+        if (isSuspended(policySpec)) {
+            // Libraries of all versions know it.
+            entry.put("mode", LimitEntry.Mode.Shadow.name());
+        }
+        inherit(entry, "jwt", policySpec.path("jwt"));
+        inherit(entry, "mode", policySpec.path("mode"));
+        inherit(entry, "onRedisFailure", policySpec.path("defaults").path("onRedisFailure"));
+    }
+
+    static boolean isSuspended(JsonNode policySpec) {
+        return policySpec.path("suspend").asBoolean(false);
+    }
+
+    /**
+     * A cache as the document has it while its policy is suspended. Libraries that know of suspension ask the loader at
+     * every read; the other fields make earlier ones keep nothing and wait for nobody. The cache stays in the document,
+     * since other data depends on it: changes that are written behind, and what the app keeps under the policy's prefix.
+     */
+    static CacheEntry suspended(CacheEntry cache) {
+        StampedeProtection protection = cache.stampedeProtection();
+        return CacheEntry.builder(cache.cluster(), cache.keyPrefix(), GONE_AT_ONCE)
+                .policy(cache.policy())
+                .strategy(cache.strategy() == Strategy.WriteBehind ? Strategy.WriteBehind : Strategy.CacheAside)
+                .stampedeProtection(new StampedeProtection(
+                        StampedeProtection.Mode.None, protection.lease(), protection.maxWait(), protection.beta()))
+                .storage(cache.storage())
+                .readFrom(cache.readFrom())
+                .writeBehind(cache.writeBehind())
+                .suspended(true)
+                .tags(cache.tags())
+                .build();
+    }
+
+    /**
+     * Checks and reads it.
+     *
+     * @throws io.redtier.runtime.document.InvalidDocumentException with everything that is wrong
+     */
+    PolicyDocument read() {
+        try {
+            return PolicyDocuments.read(JSON.writeValueAsString(root).getBytes(StandardCharsets.UTF_8));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree of JSON nodes is always written", e);
+        }
+    }
+
+    private static void inherit(ObjectNode entry, String field, JsonNode value) {
+        if (!entry.hasNonNull(field) && !value.isMissingNode() && !value.isNull()) {
+            entry.set(field, value);
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package io.redtier.compiler.rules;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.redtier.compiler.routes.Attachment;
+import io.redtier.compiler.rules.Policy.ClusterUse;
+import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
+import io.redtier.crds.ClusterKind;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.crds.values.ValueWarnings;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.InvalidDocumentException;
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Reads a policy object. The entries of its spec are those of the document plus where they come from, so the document's
+ * own decoder checks them: what it refuses is refused here, with the same words. Pure and thread-safe.
+ */
+public final class PolicyReader {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private PolicyReader() {}
+
+    /** Reads a CachePolicy; never fails: what is wrong with it is in {@link Policy#errors()}. */
+    public static Policy read(CachePolicy policy) {
+        return read(PolicyKind.CACHE, policy.getMetadata(), JSON.valueToTree(policy.getSpec()), List.of());
+    }
+
+    /** Reads a RateLimitPolicy; never fails: what is wrong with it is in {@link Policy#errors()}. */
+    public static Policy read(RateLimitPolicy policy) {
+        return read(PolicyKind.RATE_LIMIT, policy.getMetadata(), JSON.valueToTree(policy.getSpec()), List.of());
+    }
+
+    /**
+     * Reads a RateLimitPolicy whose references to Secrets are resolved.
+     *
+     * @param jwt replaces {@code spec.jwt}; null if the policy has none
+     * @param problems the references that could not be resolved
+     */
+    public static Policy read(RateLimitPolicy policy, JsonNode jwt, List<String> problems) {
+        JsonNode spec = JSON.valueToTree(policy.getSpec());
+        if (jwt != null) {
+            ((ObjectNode) spec).set("jwt", jwt);
+        }
+        return read(PolicyKind.RATE_LIMIT, policy.getMetadata(), spec, problems);
+    }
+
+    /** The size of a spec, as JSON. */
+    public static long size(Object spec) {
+        try {
+            return JSON.writeValueAsBytes(spec).length;
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /**
+     * What the rules have to know of a policy that is not read: whose it is, so that what was published of it before
+     * can stay. It claims no keys and has no entries.
+     *
+     * @param why the reason, with the remedy
+     */
+    public static Policy unread(PolicyKind kind, ObjectMeta metadata, Object spec, String why) {
+        PolicyId id = new PolicyId(kind, metadata.getNamespace(), metadata.getName());
+        JsonNode content = JSON.valueToTree(spec);
+        Targets targets = Targets.read(id, content.path("targetRefs"), new ArrayList<>());
+        return new Policy(
+                id,
+                metadata(metadata),
+                targets,
+                RouteTargets.read(kind, content, new ArrayList<>()),
+                List.of(new ClusterUse("spec.clusterRef", cluster(id, content, content), Purpose.DEFAULT)),
+                PolicyPart.EMPTY,
+                new Policy.Validation(Accepted.QUOTA_EXCEEDED, List.of(why), List.of()),
+                new Policy.Options(content.path("reportTopKeys").asBoolean(true), null, false, EmptyRequest.NONE, ""));
+    }
+
+    private static Policy.Metadata metadata(ObjectMeta metadata) {
+        long generation = metadata.getGeneration() == null ? 0 : metadata.getGeneration();
+        return new Policy.Metadata(
+                metadata.getUid(), generation, created(metadata), metadata.getDeletionTimestamp() != null);
+    }
+
+    /** When it was made; one of which that is not known is the newest. */
+    public static Instant created(ObjectMeta metadata) {
+        return metadata.getCreationTimestamp() == null ? Instant.MAX : Instant.parse(metadata.getCreationTimestamp());
+    }
+
+    private static Policy read(PolicyKind kind, ObjectMeta metadata, JsonNode spec, List<String> problems) {
+        PolicyId id = new PolicyId(kind, metadata.getNamespace(), metadata.getName());
+        List<String> errors = new ArrayList<>(problems);
+        Targets targets = Targets.read(id, spec.path("targetRefs"), errors);
+        Attachment attachment = RouteTargets.read(kind, spec, errors);
+        String keyPrefix = kind == PolicyKind.CACHE ? spec.path("keyPrefix").asText("") : null;
+        if (keyPrefix != null) {
+            KeyPrefixes.check(keyPrefix).ifPresent(problem -> errors.add("spec.keyPrefix: " + problem));
+        }
+        List<ClusterUse> uses = uses(id, spec);
+        PolicyPart part = PolicyPart.EMPTY;
+        if (errors.isEmpty()) {
+            part = part(id, spec, keyPrefix, errors);
+        }
+        return new Policy(
+                id,
+                metadata(metadata),
+                targets,
+                attachment,
+                uses,
+                errors.isEmpty() ? part : PolicyPart.EMPTY,
+                new Policy.Validation(
+                        errors.isEmpty() ? Accepted.ACCEPTED : Accepted.INVALID, errors, doubts(spec, part)),
+                new Policy.Options(
+                        spec.path("reportTopKeys").asBoolean(true),
+                        keyPrefix,
+                        PolicyFragment.isSuspended(spec),
+                        emptyRequest(kind, metadata),
+                        request(kind, metadata)));
+    }
+
+    private static List<String> doubts(JsonNode spec, PolicyPart part) {
+        List<String> doubts =
+                new ArrayList<>(ValueWarnings.ofPolicy(JSON.convertValue(spec, new TypeReference<>() {})));
+        if (spec.hasNonNull("jwt")
+                && !part.isEmpty()
+                && part.limits().values().stream().noneMatch(LimitEntry::usesToken)) {
+            doubts.add(
+                    "spec.jwt: has no effect, because no limit uses a token; count by {from: Claim, name: sub}, or remove jwt");
+        }
+        return doubts;
+    }
+
+    private static String request(PolicyKind kind, ObjectMeta metadata) {
+        String annotation = kind == PolicyKind.CACHE ? Policy.Options.QUEUE_ANNOTATION : QuotaRequest.ANNOTATION;
+        return metadata.getAnnotations() == null
+                ? ""
+                : metadata.getAnnotations().getOrDefault(annotation, "");
+    }
+
+    private static EmptyRequest emptyRequest(PolicyKind kind, ObjectMeta metadata) {
+        return kind != PolicyKind.CACHE || metadata.getAnnotations() == null
+                ? EmptyRequest.NONE
+                : new EmptyRequest(metadata.getAnnotations().getOrDefault(EmptyRequest.ANNOTATION, ""));
+    }
+
+    private static List<ClusterUse> uses(PolicyId id, JsonNode spec) {
+        List<ClusterUse> uses = new ArrayList<>();
+        uses.add(new ClusterUse("spec.clusterRef", cluster(id, spec, spec), Purpose.DEFAULT));
+        eachEntry(
+                spec,
+                id.kind(),
+                (section, entry) -> uses.add(new ClusterUse(
+                        "spec." + section.field + "." + entry.getKey(),
+                        cluster(id, spec, entry.getValue()),
+                        purpose(section, entry.getValue()))));
+        return uses;
+    }
+
+    private static Purpose purpose(Section section, JsonNode entry) {
+        boolean behind = section == Section.CACHES
+                && CacheEntry.Strategy.WriteBehind.name()
+                        .equals(entry.path("strategy").asText());
+        return behind ? Purpose.WRITE_BEHIND : section.purpose;
+    }
+
+    private static ClusterId cluster(PolicyId id, JsonNode spec, JsonNode entry) {
+        JsonNode ref = entry.hasNonNull("clusterRef") ? entry.get("clusterRef") : spec.path("clusterRef");
+        return ClusterId.of(
+                ClusterKind.valueOf(ref.path("kind").asText(ClusterKind.RedisCluster.name())),
+                ref.path("namespace").asText(id.namespace()),
+                ref.path("name").asText());
+    }
+
+    private static PolicyPart part(PolicyId id, JsonNode spec, String keyPrefix, List<String> errors) {
+        PolicyFragment document = new PolicyFragment(id);
+        eachEntry(spec, id.kind(), (section, entry) -> {
+            ObjectNode content =
+                    document.add(section.field, entry.getKey(), cluster(id, spec, entry.getValue()), entry.getValue());
+            if (section.purpose == Purpose.LIMIT) {
+                document.limit(content, entry.getKey(), spec);
+            } else {
+                content.put("keyPrefix", keyPrefix);
+            }
+        });
+        try {
+            PolicyDocument read = document.read();
+            Map<String, CacheEntry> caches = new TreeMap<>(read.caches());
+            if (PolicyFragment.isSuspended(spec)) {
+                caches.replaceAll((name, cache) -> PolicyFragment.suspended(cache));
+            }
+            return new PolicyPart(caches, read.locks(), read.queues(), read.limits());
+        } catch (InvalidDocumentException e) {
+            // Each limit has a copy of spec.jwt.
+            e.errors().stream()
+                    .map(error -> "spec." + error.path().replaceFirst("^limits\\.[^.]+\\.jwt\\b", "jwt") + ": "
+                            + error.problem())
+                    .distinct()
+                    .forEach(errors::add);
+            return PolicyPart.EMPTY;
+        }
+    }
+
+    private static void eachEntry(
+            JsonNode spec, PolicyKind kind, BiConsumer<Section, Map.Entry<String, JsonNode>> action) {
+        for (Section section : Section.values()) {
+            if (section.kind == kind) {
+                spec.path(section.field).properties().forEach(entry -> action.accept(section, entry));
+            }
+        }
+    }
+
+    private enum Section {
+        CACHES(PolicyKind.CACHE, "caches", Purpose.CACHE),
+        LOCKS(PolicyKind.CACHE, "locks", Purpose.LOCK),
+        QUEUES(PolicyKind.CACHE, "queues", Purpose.QUEUE),
+        LIMITS(PolicyKind.RATE_LIMIT, "limits", Purpose.LIMIT);
+
+        private final PolicyKind kind;
+        private final String field;
+        private final Purpose purpose;
+
+        Section(PolicyKind kind, String field, Purpose purpose) {
+            this.kind = kind;
+            this.field = field;
+            this.purpose = purpose;
+        }
+    }
+}

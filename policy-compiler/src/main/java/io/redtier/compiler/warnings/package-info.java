@@ -1,0 +1,2 @@
+/** The warnings about a policy that need no running workload. No I/O. */
+package io.redtier.compiler.warnings;
