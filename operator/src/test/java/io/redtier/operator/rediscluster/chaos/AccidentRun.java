@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,6 +34,8 @@ final class AccidentRun {
 
     private static final Logger LOG = Logger.getLogger(AccidentRun.class);
     private static final Pattern OFFER = Pattern.compile("To ([^:]*): kubectl annotate [^=]*approve=([0-9a-f]+)");
+    private static final Pattern GIVEN_UP = Pattern.compile("any data in these slots on (.+?) will be lost");
+    private static final Duration APPROVAL_DELAY = Duration.ofSeconds(10);
     private static final Duration RECOVERY = Duration.ofMinutes(4);
 
     /** After all repairs, an administrator approves only what the status has offered for this long. */
@@ -61,6 +64,9 @@ final class AccidentRun {
 
     /** The time of the last approval. It announced the loss of earlier writes. */
     private long approvedAt = System.nanoTime();
+
+    /** The pods whose slots the last approval gave away. */
+    private List<String> givenUp = List.of();
 
     AccidentRun(Arena arena, int seed) {
         this.arena = arena;
@@ -217,7 +223,7 @@ final class AccidentRun {
                 .toList();
         note(lost.size() + " of " + writes.size() + " acknowledged writes were lost");
         List<Write> forbidden = lost.stream()
-                .filter(write -> write.sentAt() > approvedAt)
+                .filter(write -> write.sentAt() > approvedAt && !isAnnounced(write))
                 .filter(write -> write.confirmed() || afterApproval.contains(write.key()))
                 .toList();
         assertThat(forbidden.size())
@@ -226,6 +232,11 @@ final class AccidentRun {
                         forbidden.stream().findFirst())
                 .isZero();
         return new Losses(lost, processes);
+    }
+
+    /** A pod whose data an approval gives up can return meanwhile, and accepts writes until it hears of its successor. */
+    private boolean isAnnounced(Write write) {
+        return givenUp.contains(write.pod()) && write.sentAt() - approvedAt < APPROVAL_DELAY.toNanos();
     }
 
     private boolean read(Set<String> keys, Set<String> processes) {
@@ -264,6 +275,10 @@ final class AccidentRun {
         note("approve: " + offer.group(1));
         shop.annotate("redtier.io/approve", offer.group(2));
         approvedAt = System.nanoTime();
+        givenUp = GIVEN_UP.matcher(offer.group(1))
+                .results()
+                .flatMap(pods -> Stream.of(pods.group(1).split(", ")))
+                .toList();
         return Optional.of(offer.group(1));
     }
 
