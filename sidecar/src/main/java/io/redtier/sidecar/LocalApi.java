@@ -25,11 +25,12 @@ final class LocalApi implements Management.Work {
     LocalApi(Vertx vertx, Redtier redtier, SidecarConfig sidecar, ApiLimits limits, MeterRegistry meters) {
         this.config = sidecar.api();
         this.deliveries = new Deliveries(vertx, redtier, sidecar.appHost(), config);
-        this.server = new ApiVerticle(config.port(), redtier, deliveries, limits, meters);
+        this.server = new ApiVerticle(config, redtier, deliveries, limits, meters);
         EventLoops.await(vertx.deployVerticle(server));
         deliveries.start();
         LOG.info(
-                "the local API listens on 127.0.0.1:{}; queues delivered to this pod: {}",
+                "the local API listens on {}:{}; queues delivered to this pod: {}",
+                config.host(),
                 server.port(),
                 config.jobQueues());
     }

@@ -109,6 +109,7 @@ public final class Sidecar implements AutoCloseable {
         if (!vertx.isNativeTransportEnabled()) {
             LOG.info("using the Java NIO transport because Netty's native transport cannot be loaded");
         }
+        IgnoredManifests.watch(vertx, System.getenv());
         if (config.api() != null) {
             localApi = new LocalApi(vertx, redtier, config, apiLimits, meters);
         }

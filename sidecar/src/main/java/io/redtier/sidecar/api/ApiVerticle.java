@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.AttributeKey;
 import io.redtier.runtime.Redtier;
+import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.delivery.Deliveries;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Promise;
@@ -24,11 +25,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Serves the local API on loopback. One event loop serves all calls, so that the release of a lock comes before the caller's
+ * Serves the local API. One event loop serves all calls, so that the release of a lock comes before the caller's
  * next attempt to acquire it.
  */
 public final class ApiVerticle extends AbstractVerticle {
-    private static final String HOST = "127.0.0.1";
     private static final int WORKERS = 16;
     /** Fits a key of 1024 characters in percent-encoded UTF-8, and tags. */
     private static final int MAX_LINE = 16 << 10;
@@ -39,7 +39,7 @@ public final class ApiVerticle extends AbstractVerticle {
 
     private static final AttributeKey<Boolean> SURPLUS = AttributeKey.valueOf("redtier-api-surplus");
 
-    private final int port;
+    private final ApiConfig config;
     private final Redtier redtier;
     private final Deliveries deliveries;
     private final ApiLimits limits;
@@ -52,9 +52,9 @@ public final class ApiVerticle extends AbstractVerticle {
     private volatile LockLeases lockLeases;
     private int connections;
 
-    /** @param port 0 for any free one */
-    public ApiVerticle(int port, Redtier redtier, Deliveries deliveries, ApiLimits limits, MeterRegistry meters) {
-        this.port = port;
+    public ApiVerticle(
+            ApiConfig config, Redtier redtier, Deliveries deliveries, ApiLimits limits, MeterRegistry meters) {
+        this.config = config;
         this.redtier = redtier;
         this.deliveries = deliveries;
         this.limits = limits;
@@ -76,7 +76,7 @@ public final class ApiVerticle extends AbstractVerticle {
                 .connectionHandler(this::accept)
                 .invalidRequestHandler(this::rejectMalformed)
                 .requestHandler(this::handle);
-        server.listen(port, HOST).<Void>mapEmpty().onComplete(started);
+        server.listen(config.port(), config.host()).<Void>mapEmpty().onComplete(started);
     }
 
     private void addRoutes() {
@@ -121,7 +121,7 @@ public final class ApiVerticle extends AbstractVerticle {
                 closeAfter(call);
                 throw calls.exceeded();
             }
-            CallerCheck.check(request.uri(), request.headers(), port());
+            CallerCheck.check(request.uri(), request.headers(), port(), config.token());
             calls.takeFor(call);
             Route route = route(call);
             route.checkParameters(call.target());

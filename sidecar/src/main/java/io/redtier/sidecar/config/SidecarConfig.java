@@ -41,6 +41,13 @@ public record SidecarConfig(
         return appPort != 0;
     }
 
+    /** Returns whether the app has a host name, such as that of a Compose service, and so may use the sidecar's port numbers. */
+    boolean isAppOnAnotherHost() {
+        return Network.address(appHost).isEmpty()
+                && !appHost.equalsIgnoreCase("localhost")
+                && !appHost.equals(listenHost);
+    }
+
     /** What is spoken to the app. */
     public enum AppProtocol {
         /** HTTP/1.1. */
@@ -77,6 +84,7 @@ public record SidecarConfig(
         if (problems.isEmpty()
                 && config.hasProxy()
                 && config.listenPort() == config.appPort()
+                && !config.isAppOnAnotherHost()
                 && (config.listenHost().equals("0.0.0.0") || config.listenHost().equals(config.appHost()))) {
             problems.add("REDTIER_APP_PORT is " + config.appPort()
                     + ", the port that the sidecar itself listens on; configure the app to listen on another"

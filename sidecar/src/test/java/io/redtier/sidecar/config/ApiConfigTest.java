@@ -17,10 +17,39 @@ class ApiConfigTest {
                 .isFalse();
     }
 
+    @Test
+    void anotherAddressNeedsAToken() {
+        Map<String, String> environment =
+                new HashMap<>(Map.of("REDTIER_API_PORT", "15902", "REDTIER_API_HOST", "0.0.0.0"));
+        assertThatThrownBy(() -> SidecarConfig.from(environment))
+                .hasMessageStartingWith("REDTIER_API_TOKEN is required");
+
+        environment.put("REDTIER_API_TOKEN", "0123456789abcdef");
+        assertThat(SidecarConfig.from(environment).toString())
+                .contains("host=0.0.0.0")
+                .doesNotContain("0123456789");
+    }
+
+    @Test
+    void anAppInAnotherContainerMayUseThePortOfTheSidecar() {
+        Map<String, String> environment = new HashMap<>(Map.of(
+                "REDTIER_APP_HOST", "app",
+                "REDTIER_APP_PORT", "8080",
+                "REDTIER_API_PORT", "15902",
+                "REDTIER_JOB_QUEUES", "mails",
+                "REDTIER_JOB_TOKEN", "0123456789abcdef"));
+        assertThat(SidecarConfig.from(environment).api().jobPort()).isEqualTo(8080);
+
+        environment.put("REDTIER_APP_HOST", "localhost");
+        assertThatThrownBy(() -> SidecarConfig.from(environment)).hasMessageContaining("a port of the sidecar");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             REDTIER_API_PORT        | ''
             REDTIER_API_PORT        | 3000
+            REDTIER_API_HOST        | 0.0.0.0:15902
+            REDTIER_API_TOKEN       | short
             REDTIER_JOB_PORT        | 8080
             REDTIER_JOB_TOKEN       | short
             REDTIER_JOB_QUEUES      | a b
