@@ -32,6 +32,7 @@
     <module>runtime</module>
     <module>crds</module>
     <module>policy-compiler</module>
+    <module>manifests</module>
     <module>dev/load</module>
     <module>relay</module>
     <module>operator</module>
@@ -145,6 +146,11 @@
       <dependency>
         <groupId>io.redtier</groupId>
         <artifactId>redtier-policy-compiler</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.redtier</groupId>
+        <artifactId>redtier-manifests</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,6 +10,14 @@
   <name>Redtier API</name>
   <description>The custom resources of the API group redtier.io</description>
 
+  <properties>
+    <!-- A release builds this module for redtier-testkit-yaml, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <gpg.skip>true</gpg.skip>
+    <cyclonedx.skip>true</cyclonedx.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -10,6 +10,14 @@
   <name>Redtier policy compiler</name>
   <description>Decides which policies are accepted and compiles them into policy documents, for the operator and the offline tools</description>
 
+  <properties>
+    <!-- A release builds this module for redtier-testkit-yaml, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <gpg.skip>true</gpg.skip>
+    <cyclonedx.skip>true</cyclonedx.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.redtier</groupId>

@@ -11,6 +11,14 @@
   <name>Redtier embedded cluster</name>
   <description>Embedded Kubernetes for laptops, tests and CI: API server, controllers and a kubelet that runs containers as local processes</description>
 
+  <properties>
+    <!-- A release builds this module because the tests of the API types depend on it, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <gpg.skip>true</gpg.skip>
+    <cyclonedx.skip>true</cyclonedx.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -100,6 +100,11 @@ public final class CrdSchema {
 
     /** The paths of the fields of {@code object} that {@link #admit} would prune; for strict field validation. */
     public List<String> unknownFields(ObjectNode object) {
+        return describeUnknownFields(object).stream().map(UnknownField::path).toList();
+    }
+
+    /** Returns the same fields as {@link #unknownFields}, each with the fields that are allowed in its place. */
+    public List<UnknownField> describeUnknownFields(ObjectNode object) {
         return Pruning.prune(object.deepCopy(), schema);
     }
 

@@ -13,12 +13,12 @@ final class Pruning {
 
     private static final Set<String> RESOURCE_FIELDS = Set.of("apiVersion", "kind", "metadata");
 
-    private final List<String> unknown = new ArrayList<>();
+    private final List<UnknownField> unknown = new ArrayList<>();
 
     private Pruning() {}
 
-    /** Prunes {@code resource}; returns the paths of the fields that went, in the order of the object. */
-    static List<String> prune(ObjectNode resource, JSONSchemaProps schema) {
+    /** Prunes {@code resource}; returns the fields that went, in the order of the object. */
+    static List<UnknownField> prune(ObjectNode resource, JSONSchemaProps schema) {
         Pruning pruning = new Pruning();
         pruning.object(resource, schema, "", true);
         return pruning.unknown;
@@ -44,7 +44,8 @@ final class Pruning {
             if (Schemas.knows(schema, name)) {
                 visit(object.get(name), Schemas.field(schema, name), child);
             } else if (!preserve) {
-                unknown.add(child);
+                unknown.add(new UnknownField(
+                        child, name, List.copyOf(Schemas.properties(schema).keySet())));
                 object.remove(name);
             }
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.redtier.crdschema.InvalidObjectException;
+import io.redtier.crdschema.MetadataRules;
 import io.redtier.crdschema.RuleSyntaxException;
 import io.redtier.devcluster.apiserver.kinds.CustomKind;
 import io.redtier.devcluster.apiserver.kinds.CustomKinds;
@@ -128,7 +129,9 @@ public final class Admission {
     }
 
     private static void checkMetadata(Kind kind, ObjectNode object) {
-        List<StatusCause> causes = MetadataRules.violations(object);
+        List<StatusCause> causes = MetadataRules.violations(object).stream()
+                .map(cause -> new StatusCause(cause.field(), cause.message(), cause.reason()))
+                .toList();
         if (!causes.isEmpty()) {
             throw ApiException.invalid(kind, object.at("/metadata/name").asText(), causes);
         }

@@ -1,6 +1,7 @@
 package io.redtier.devcluster.apiserver.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redtier.crdschema.MetadataRules;
 import io.redtier.devcluster.apiserver.kinds.Kind;
 import io.redtier.devcluster.apiserver.object.ApiException;
 import io.redtier.devcluster.apiserver.object.Causes;
@@ -12,13 +13,6 @@ import java.util.regex.Pattern;
 final class Names {
 
     private static final String LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
-    private static final Pattern SUBDOMAIN = Pattern.compile(LABEL + "(\\." + LABEL + ")*");
-    /** What a name of most kinds has to be, in the API server's words. */
-    static final String SUBDOMAIN_RULE =
-            "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and"
-                    + " must start and end with an alphanumeric character (e.g. 'example.com', regex used for"
-                    + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
-
     private static final Pattern DNS_LABEL = Pattern.compile(LABEL);
     /** Kinds whose names may hold colons and capitals. */
     private static final Set<String> PATH_SEGMENT =
@@ -46,13 +40,9 @@ final class Names {
                             + " start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used"
                             + " for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')");
         }
-        if (!isSubdomain(name)) {
-            throw refused(kind, name, SUBDOMAIN_RULE);
+        if (!MetadataRules.isSubdomain(name)) {
+            throw refused(kind, name, MetadataRules.SUBDOMAIN_RULE);
         }
-    }
-
-    static boolean isSubdomain(String name) {
-        return SUBDOMAIN.matcher(name).matches() && name.length() <= 253;
     }
 
     private static ApiException refused(Kind kind, String name, String rule) {

@@ -1,8 +1,6 @@
-package io.redtier.devcluster.apiserver.resource;
+package io.redtier.crdschema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.StatusCause;
-import io.redtier.devcluster.apiserver.object.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +8,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What labels, annotations, finalizers and owner references may look like, for every kind. Pure. */
-final class MetadataRules {
+public final class MetadataRules {
 
+    /** What a name of most kinds has to be, in the API server's words. */
+    public static final String SUBDOMAIN_RULE =
+            "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and"
+                    + " must start and end with an alphanumeric character (e.g. 'example.com', regex used for"
+                    + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
+
+    private static final String LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
+    private static final Pattern SUBDOMAIN = Pattern.compile(LABEL + "(\\." + LABEL + ")*");
     private static final int MAX_NAME = 63;
     private static final String NAME = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
     private static final Pattern NAME_PATTERN = Pattern.compile(NAME);
@@ -28,10 +34,14 @@ final class MetadataRules {
 
     private MetadataRules() {}
 
+    public static boolean isSubdomain(String name) {
+        return name.length() <= 253 && SUBDOMAIN.matcher(name).matches();
+    }
+
     /** {@return what is wrong, nothing if all is well} */
-    static List<StatusCause> violations(JsonNode object) {
+    public static List<Cause> violations(JsonNode object) {
         JsonNode metadata = object.path("metadata");
-        List<StatusCause> causes = new ArrayList<>();
+        List<Cause> causes = new ArrayList<>();
         owners(metadata.path("ownerReferences"), causes);
         for (int i = 0; i < metadata.path("finalizers").size(); i++) {
             finalizer(metadata.path("finalizers").get(i).asText(), "metadata.finalizers[" + i + "]", causes);
@@ -41,7 +51,7 @@ final class MetadataRules {
         return causes;
     }
 
-    private static void label(Map.Entry<String, JsonNode> label, List<StatusCause> causes) {
+    private static void label(Map.Entry<String, JsonNode> label, List<Cause> causes) {
         key(label.getKey(), "metadata.labels", causes);
         String value = label.getValue().asText("");
         if (value.length() > MAX_NAME) {
@@ -52,7 +62,7 @@ final class MetadataRules {
         }
     }
 
-    private static void key(String key, String field, List<StatusCause> causes) {
+    private static void key(String key, String field, List<Cause> causes) {
         int slash = key.indexOf('/');
         String name = key.substring(slash + 1);
         if (name.indexOf('/') >= 0) {
@@ -65,8 +75,8 @@ final class MetadataRules {
         }
         if (slash == 0) {
             causes.add(invalid(field, key, "prefix part must be non-empty"));
-        } else if (slash > 0 && !Names.isSubdomain(key.substring(0, slash))) {
-            causes.add(invalid(field, key, "prefix part " + Names.SUBDOMAIN_RULE));
+        } else if (slash > 0 && !isSubdomain(key.substring(0, slash))) {
+            causes.add(invalid(field, key, "prefix part " + SUBDOMAIN_RULE));
         }
         if (name.isEmpty()) {
             causes.add(invalid(field, key, "name part must be non-empty"));
@@ -78,14 +88,14 @@ final class MetadataRules {
         }
     }
 
-    private static void finalizer(String finalizer, String field, List<StatusCause> causes) {
+    private static void finalizer(String finalizer, String field, List<Cause> causes) {
         if (!finalizer.contains("/") && !STANDARD_FINALIZERS.contains(finalizer)) {
             causes.add(
                     invalid(field, finalizer, "name is neither a standard finalizer name nor is it fully qualified"));
         }
     }
 
-    private static void owners(JsonNode owners, List<StatusCause> causes) {
+    private static void owners(JsonNode owners, List<Cause> causes) {
         String controller = "";
         for (JsonNode owner : owners) {
             for (String part : List.of("apiVersion", "kind", "name", "uid")) {
@@ -101,7 +111,7 @@ final class MetadataRules {
             }
             String name = owner.path("kind").asText() + "/" + owner.path("name").asText();
             if (!controller.isEmpty()) {
-                causes.add(Causes.invalid(
+                causes.add(Cause.invalid(
                         "metadata.ownerReferences",
                         owners,
                         "Only one reference can have Controller set to true. Found \"true\" in references for "
@@ -111,7 +121,7 @@ final class MetadataRules {
         }
     }
 
-    private static StatusCause invalid(String field, String value, String rule) {
-        return Causes.invalid(field, '"' + value + '"', rule);
+    private static Cause invalid(String field, String value, String rule) {
+        return Cause.invalid(field, '"' + value + "\": " + rule);
     }
 }

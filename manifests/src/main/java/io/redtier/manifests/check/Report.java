@@ -1,0 +1,37 @@
+package io.redtier.manifests.check;
+
+import io.redtier.manifests.read.Finding;
+import io.redtier.runtime.document.PolicyDocument;
+import java.util.List;
+
+/**
+ * The result of a check. Immutable.
+ *
+ * @param findings by file and line
+ * @param documents what the operator would publish, with generation 0
+ * @param resources the number of Redtier's resources in the files
+ * @param skipped the number of other objects
+ */
+public record Report(List<Finding> findings, List<PolicyDocument> documents, int resources, int skipped) {
+
+    /** What a document has in place of the keys of a Secret that the files lack. */
+    public static final String NO_KEYS = "{\"keys\":[]}";
+
+    /** What no check without a cluster can know. */
+    public static final List<String> UNKNOWN_OFFLINE = List.of(
+            "rules about changes to existing objects, such as immutable fields",
+            "conflicts with policies outside these files, and which of two conflicting policies is older",
+            "the cluster's CRD version, permissions, quotas and admission policies",
+            "what the operator checks while it runs Redis and the sidecar, such as Secrets, certificates, volumes,"
+                    + " schedules, pod templates and pod annotations");
+
+    public long count(Finding.Severity severity) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == severity)
+                .count();
+    }
+
+    public boolean hasErrors() {
+        return findings.stream().anyMatch(Finding::isError);
+    }
+}

@@ -1,0 +1,145 @@
+package io.redtier.manifests.check;
+
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redtier.crds.ApiVersions;
+import io.redtier.crdschema.Cause;
+import io.redtier.crdschema.CrdSchema;
+import io.redtier.crdschema.InvalidObjectException;
+import io.redtier.crdschema.UnknownField;
+import io.redtier.manifests.read.Finding;
+import io.redtier.manifests.read.Finding.Severity;
+import io.redtier.manifests.read.Manifest;
+import io.redtier.manifests.read.SyntaxErrors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks a resource as the API server checks a new object, with kubectl's strict field validation. Pure. */
+final class SchemaCheck {
+
+    private static final String STABLE = ResourceKind.GROUP + "/" + ApiVersions.STABLE;
+    private static final List<String> VERSIONS = List.of(STABLE, ResourceKind.GROUP + "/" + ApiVersions.STORAGE);
+    private static final List<String> KINDS =
+            Stream.of(ResourceKind.values()).map(Enum::name).toList();
+
+    private SchemaCheck() {}
+
+    /** Other projects have kinds with the same names, so a kind counts only without a group or with a misspelled one. */
+    static boolean isMeantForRedtier(Manifest manifest) {
+        String group = manifest.group();
+        return group.equals(ResourceKind.GROUP)
+                || KINDS.contains(manifest.kind())
+                        && (group.isEmpty()
+                                || group.contains("redtier")
+                                || Spelling.closest(group, List.of(ResourceKind.GROUP))
+                                        .isPresent());
+    }
+
+    /** Returns the resource, or adds its errors to the findings. */
+    static Optional<Resource> admit(Manifest manifest, List<Finding> findings) {
+        List<Finding> errors = new ArrayList<>(typeErrors(manifest));
+        Optional<Resource> resource = errors.isEmpty()
+                ? admit(manifest, ResourceKind.named(manifest.kind()).orElseThrow(), errors)
+                : Optional.empty();
+        findings.addAll(errors);
+        return resource;
+    }
+
+    private static List<Finding> typeErrors(Manifest manifest) {
+        List<Finding> errors = new ArrayList<>();
+        if (!VERSIONS.contains(manifest.apiVersion())) {
+            errors.add(manifest.finding(
+                    Severity.error,
+                    "UnknownVersion",
+                    "apiVersion: " + unknown(manifest.apiVersion()) + "use " + STABLE));
+        }
+        if (!KINDS.contains(manifest.kind())) {
+            errors.add(manifest.finding(
+                    Severity.error,
+                    "UnknownKind",
+                    "kind: " + unknown(manifest.kind()) + Spelling.remedy(manifest.kind(), KINDS)));
+        }
+        return errors;
+    }
+
+    private static String unknown(String value) {
+        return value.isEmpty() ? "is missing; " : "\"" + value + "\" is unknown; ";
+    }
+
+    private static Optional<Resource> admit(Manifest manifest, ResourceKind kind, List<Finding> errors) {
+        ObjectNode sent = manifest.json().deepCopy();
+        CrdSchema schema = kind.schema();
+        MetadataCheck.unknownFields(sent).forEach(field -> errors.add(error(manifest, field)));
+        schema.describeUnknownFields(sent).forEach(field -> errors.add(error(manifest, field)));
+        MetadataCheck.complete(sent, manifest.namespace()).forEach(cause -> errors.add(error(manifest, cause)));
+        try {
+            ObjectNode stored = schema.admit(sent, null);
+            return errors.isEmpty() ? typed(manifest, stored, kind, errors) : Optional.empty();
+        } catch (InvalidObjectException e) {
+            e.causes().stream().distinct().forEach(cause -> errors.add(error(manifest, cause)));
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Resource> typed(
+            Manifest manifest, JsonNode stored, ResourceKind kind, List<Finding> errors) {
+        try {
+            return Optional.of(new Resource(manifest, ResourceKind.JSON.convertValue(stored, kind.type())));
+        } catch (IllegalArgumentException e) {
+            if (!(e.getCause() instanceof JsonMappingException cause)) {
+                throw e;
+            }
+            String field = cause.getPath().stream()
+                    .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
+                    .collect(Collectors.joining())
+                    .replaceFirst("^\\.", "");
+            errors.add(manifest.finding(
+                    Severity.error,
+                    "FieldValueInvalid",
+                    field + ": the value has the wrong type or is out of range: " + cause.getOriginalMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static Finding error(Manifest manifest, UnknownField field) {
+        String remedy;
+        if (field.name().contains("{{")) {
+            remedy = SyntaxErrors.TEMPLATE;
+        } else if (SyntaxErrors.hasSpecialSpace(field.name())) {
+            remedy = "it has a no-break space, so indent it with normal spaces";
+        } else if (field.name().contains(":")) {
+            remedy = "add a space after the colon";
+        } else {
+            remedy = field.known().isEmpty() ? "remove it" : Spelling.remedy(field.name(), field.known());
+        }
+        return manifest.findingAt(
+                field.path(), Severity.error, "UnknownField", "unknown field \"" + field.path() + "\"; " + remedy);
+    }
+
+    private static Finding error(Manifest manifest, Cause cause) {
+        boolean atRoot = cause.field().equals("<nil>");
+        String message =
+                atRoot ? cause.message().replaceFirst("^Invalid value: (null: |\"\": )?", "") : cause.toString();
+        // A summary of alternatives names its field in quotes.
+        String field = atRoot ? message.replace("\"", "") : cause.field();
+        return message.startsWith("some validation rules were not checked")
+                ? manifest.findingAt("", Severity.unchecked, "RulesSkipped", message)
+                : manifest.findingAt(field, Severity.error, cause.reason(), message + hint(cause));
+    }
+
+    private static String hint(Cause cause) {
+        if (cause.message().matches("(?s)(Invalid|Unsupported) value: \"[^\"]*\\{\\{.*")) {
+            return "; " + SyntaxErrors.TEMPLATE;
+        }
+        if (cause.message().endsWith("must be of type string: \"boolean\"")) {
+            return "; quote the value, because YAML also reads yes, no, on and off as Booleans";
+        }
+        return cause.message().matches("(?s).*must be of type string: \"(integer|number)\"")
+                ? "; quote the value, or add its unit"
+                : "";
+    }
+}

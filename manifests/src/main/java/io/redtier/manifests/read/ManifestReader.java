@@ -1,0 +1,126 @@
+package io.redtier.manifests.read;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redtier.manifests.read.Finding.Severity;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/** Reads the objects of files in YAML or JSON. Pure. */
+public final class ManifestReader {
+
+    private static final String SYNTAX = "Syntax";
+    private static final Pattern LINE_ENDING = Pattern.compile("\r\n?");
+    /** Concatenated files have a byte order mark at the start of each part. */
+    private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?md)^\uFEFF");
+
+    private final String namespace;
+    private final Expansion expansion = new Expansion();
+    private final List<Manifest> manifests = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
+
+    /** @param manifests each mapping that has an {@code apiVersion} or a {@code kind}, in the order of the files */
+    public record Result(List<Manifest> manifests, List<Finding> findings) {}
+
+    private ManifestReader(String namespace) {
+        this.namespace = namespace;
+    }
+
+    /** @param namespace of the objects that name none */
+    public static Result read(List<SourceFile> files, String namespace) {
+        ManifestReader reader = new ManifestReader(namespace);
+        for (SourceFile file : files) {
+            for (Document document : Document.split(text(file.content()))) {
+                if (!reader.expansion.isExceeded()) {
+                    reader.read(file.name(), document);
+                }
+            }
+        }
+        return new Result(List.copyOf(reader.manifests), List.copyOf(reader.findings));
+    }
+
+    /** Windows PowerShell saves the output of a command as UTF-16. */
+    private static String text(byte[] content) {
+        int mark = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | content[1] & 0xff;
+        String text = new String(
+                content, mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        return BYTE_ORDER_MARK
+                .matcher(LINE_ENDING.matcher(text).replaceAll("\n"))
+                .replaceAll("");
+    }
+
+    private void read(String file, Document document) {
+        try {
+            for (Document yaml : document.asYaml()) {
+                for (YamlTree.Value root : parse(file, yaml)) {
+                    add(file, root.json(), root.lines());
+                }
+            }
+        } catch (SyntaxException e) {
+            SyntaxException cause = SyntaxErrors.rootCause(e, document);
+            findings.add(new Finding(Severity.error, file, cause.line(), null, SYNTAX, cause.getMessage()));
+        }
+    }
+
+    private List<YamlTree.Value> parse(String file, Document document) throws SyntaxException {
+        try {
+            return new YamlTree(
+                            document,
+                            expansion,
+                            (message, line) -> findings.add(
+                                    new Finding(Severity.warning, file, line, null, "DuplicateKey", message)))
+                    .read();
+        } catch (YAMLException e) {
+            throw SyntaxErrors.of(e, document);
+        }
+    }
+
+    private void add(String file, JsonNode json, Lines lines) {
+        if (json.path("kind").asText().endsWith("List") && json.path("items").isArray()) {
+            addItems(file, json, lines.children().get("items"));
+        } else if (json instanceof ObjectNode object && (json.has("apiVersion") || json.has("kind"))) {
+            manifests.add(new Manifest(file, object, lines, namespace));
+            warnOfEncoding(file, json, lines);
+        } else if (json.toString().contains("redtier.io/v1")) {
+            // Other documents are skipped, because directories also have files such as values.yaml.
+            findings.add(new Finding(
+                    json.isObject() ? Severity.warning : Severity.error,
+                    file,
+                    lines.line(),
+                    null,
+                    SYNTAX,
+                    "this document is not a Kubernetes object; give it apiVersion and kind at the top level, and"
+                            + " separate objects with ---"));
+        }
+    }
+
+    /** The items of a list such as CachePolicyList may leave their type to the list. */
+    private void addItems(String file, JsonNode list, Lines lines) {
+        String kind = list.get("kind").asText().replaceFirst("List$", "");
+        for (int i = 0; i < list.get("items").size(); i++) {
+            JsonNode item = list.get("items").get(i);
+            if (item instanceof ObjectNode object && !kind.isEmpty() && !item.has("kind") && !item.has("apiVersion")) {
+                item = object.deepCopy()
+                        .put("kind", kind)
+                        .put("apiVersion", list.path("apiVersion").asText());
+            }
+            add(file, item, lines.children().get(Integer.toString(i)));
+        }
+    }
+
+    private void warnOfEncoding(String file, JsonNode json, Lines lines) {
+        if (json.path("apiVersion").asText().startsWith("redtier.io/")
+                && json.toString().indexOf('\uFFFD') >= 0) {
+            findings.add(new Finding(
+                    Severity.warning,
+                    file,
+                    lines.line(),
+                    null,
+                    "Encoding",
+                    "a value of this object is not valid UTF-8 and loses characters; save the file as UTF-8"));
+        }
+    }
+}

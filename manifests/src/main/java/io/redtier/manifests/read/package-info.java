@@ -1,0 +1,2 @@
+/** Reads files of Kubernetes manifests as kubectl does, and keeps the line of each field. */
+package io.redtier.manifests.read;
