@@ -23,6 +23,10 @@
       <groupId>io.redtier</groupId>
       <artifactId>redtier-runtime</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-manifests</artifactId>
+    </dependency>
     <!-- The compiler looks for the annotations of the resources. -->
     <dependency>
       <groupId>io.fabric8</groupId>

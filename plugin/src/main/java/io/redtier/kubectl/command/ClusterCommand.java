@@ -23,6 +23,11 @@ abstract class ClusterCommand implements Callable<Integer> {
     /** {@return the exit code} */
     abstract int run(Kubectl kubectl, Terminal terminal);
 
+    /** Returns the namespace of the command line, or null. */
+    String givenNamespace() {
+        return target.target(false).namespace();
+    }
+
     /** Whether the option for it is given, where there is one. */
     boolean allNamespaces() {
         return false;

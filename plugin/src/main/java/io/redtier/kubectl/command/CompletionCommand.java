@@ -29,6 +29,10 @@ final class CompletionCommand implements Callable<Integer> {
     /** No names of files. */
     private static final String DIRECTIVE = ":4";
 
+    /** The shell completes names of files. */
+    private static final String FILE_DIRECTIVE = ":0";
+
+    private static final List<String> FILE_OPTIONS = List.of("-f", "--filename");
     /** A shell that hangs is worse than one without names. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -65,6 +69,10 @@ final class CompletionCommand implements Callable<Integer> {
             words = List.of("");
         }
         String begun = words.get(words.size() - 1);
+        if (words.size() > 1 && FILE_OPTIONS.contains(words.get(words.size() - 2))) {
+            terminal.out().println(FILE_DIRECTIVE);
+            return ExitCode.OK;
+        }
         Stream.concat(words(begun).stream(), names(begun).stream()).distinct().forEach(terminal.out()::println);
         terminal.out().println(DIRECTIVE);
         return ExitCode.OK;

@@ -9,6 +9,8 @@ import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.text.SafeText;
 import io.redtier.kubectl.text.Style;
 import io.redtier.kubectl.text.Tree;
+import io.redtier.manifests.check.CheckOptions;
+import io.redtier.manifests.check.Report;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
 import io.vertx.core.MultiMap;
@@ -63,6 +65,18 @@ final class ExplainRequestCommand extends ClusterCommand {
                     "Name of the workload, or gateway for the rate limit service. Default: all workloads in the namespace that have policies.")
     private String workload;
 
+    @Option(
+            names = {"-f", "--filename"},
+            paramLabel = "FILE",
+            description =
+                    "Take the policies from this file or directory of manifests, or - for the standard input, and not from a cluster. Repeat the option for several files.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = {"-R", "--recursive"},
+            description = ManifestFiles.RECURSIVE)
+    private boolean recursive;
+
     @Mixin
     private OutputFormat output;
 
@@ -75,19 +89,36 @@ final class ExplainRequestCommand extends ClusterCommand {
             throw new PluginFailure(ExitCode.USAGE, "--client '" + client + "' is not a valid IP address");
         }
         MultiMap given = headers();
-        List<RequestRules> rules = PublishedPolicies.read(kubectl).stream()
-                .filter(document ->
-                        workload == null || document.workload().name().equals(workload))
-                .flatMap(document -> rules(document, given).stream())
-                .toList();
+        List<RequestRules> rules = (files.isEmpty() ? PublishedPolicies.read(kubectl) : fromFiles(terminal))
+                .stream()
+                        .filter(document ->
+                                workload == null || document.workload().name().equals(workload))
+                        .flatMap(document -> rules(document, given).stream())
+                        .toList();
         if (rules.isEmpty()) {
             throw new PluginFailure(
                     ExitCode.NOT_FOUND,
-                    (workload == null ? "no workload" : "no workload '" + workload + "'") + " in namespace "
-                            + kubectl.namespace() + " has policies in effect");
+                    (workload == null ? "no workload" : "no workload '" + workload + "'")
+                            + (files.isEmpty() ? " in namespace " + kubectl.namespace() : " in the files")
+                            + " has policies in effect");
         }
         output.print(terminal, rules, one -> tree(one, terminal.style()));
         return ExitCode.OK;
+    }
+
+    private List<PolicyDocument> fromFiles(Terminal terminal) {
+        String namespace = givenNamespace();
+        Report report = ManifestFiles.check(
+                new ManifestFiles(files, recursive).read(terminal),
+                namespace == null ? CheckOptions.DEFAULT : new CheckOptions(namespace, false));
+        ManifestFiles.sayProblems(report, terminal);
+        if (report.hasErrors()) {
+            throw new PluginFailure(ExitCode.NOT_WELL, "the manifests have errors; correct them first");
+        }
+        return report.documents().stream()
+                .filter(document ->
+                        namespace == null || document.workload().namespace().equals(namespace))
+                .toList();
     }
 
     private List<RequestRules> rules(PolicyDocument document, MultiMap given) {

@@ -19,6 +19,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             StatusCommand.class,
             ExplainCommand.class,
+            CheckCommand.class,
+            RenderCommand.class,
             TopCommand.class,
             SlowlogCommand.class,
             FailoverCommand.class,
