@@ -2,7 +2,7 @@
 # The second part of the scenario clients: long-running clients go through every operation, which generates the table of
 # docs/clients.md. Sourced by that scenario; run.sh describes the clients.
 
-CLUSTERS=(one cache shards named)
+CLUSTERS=(cache shards named one)
 declare -A WAYS=([one]=service [cache]='service sentinels' [shards]=cluster [named]=cluster)
 OPERATIONS=()
 RESULTS=$DEMO/client-results
@@ -81,25 +81,12 @@ check_clients() {
   done >>"$RESULTS"
 }
 
-# in_each FUNCTION CLUSTER...: runs the function for these RedisClusters simultaneously.
-in_each() {
-  local name pid pids=()
-  for name in "${@:2}"; do
-    "$1" "$name" &
-    pids+=($!)
-  done
-  for pid in "${pids[@]}"; do wait "$pid" || exit 1; done
-}
-
-# operation TITLE FUNCTION CLUSTER...
+# operation TITLE FUNCTION CLUSTER
 operation() {
-  OPERATIONS+=("$1")
-  OPERATION=$1 ACTION=$2
-  in_each act_and_check "${@:3}"
-}
-act_and_check() {
-  "$ACTION" "$1"
-  check_clients "$1" "$OPERATION"
+  [[ "|$(IFS='|' && echo "${OPERATIONS[*]}")|" == *"|$1|"* ]] || OPERATIONS+=("$1")
+  seen "$1:"
+  "$2" "$3"
+  check_clients "$3" "$1"
 }
 
 first_primary() { status_of "$1" '.nodes[?(@.role=="Primary")].pod' | cut -d ' ' -f 1; }
@@ -124,7 +111,6 @@ kill_primary() {
   did "$pod has restarted" k wait --for=condition=Ready "pod/$pod" --timeout=150s
 }
 
-# A restarted operator shares the CPUs with 100 clients, and needs minutes for its start on two cores.
 await_failover() {
   [ "$1" = one ] || until_true 360 is_replica "$1" "$(cat "$DEMO/killed-$1")" || untrue "$1 has not failed over"
 }
@@ -138,6 +124,13 @@ scale_operator() {
   else
     did "the operator runs again" kubectl -n redtier-system rollout status deployment redtier-operator --timeout=360s
   fi
+}
+
+crash_without_operator() {
+  scale_operator 0
+  kill_primary "$1"
+  scale_operator 1
+  await_failover "$1"
 }
 
 redis_pods() { k get pods -l "redtier.io/cluster=$1,redtier.io/component=redis" -o 'jsonpath={range .items[*]}{.metadata.uid}{"\n"}{end}'; }
@@ -168,30 +161,19 @@ print_table() {
     }' <(LC_ALL=C sort -f -t '|' -k 2,2 "$RESULTS"))
 }
 
-step "A busy and an idle instance of each client connect to each RedisCluster"
-in_each start_clients "${CLUSTERS[@]}"
+# The RedisClusters take turns, because the reconnections of all their clients would saturate two cores for longer than the limit.
 for name in "${CLUSTERS[@]}"; do
+  step "A busy and an idle instance of each client go through every operation of the RedisCluster $name"
+  start_clients "$name"
   until_true 240 all_wrote "$name" start || untrue "$name: these do not write: $(missing_clients "$name" start | xargs); $(k logs "clients-$name" | tail -n 30)"
   seen "$name: all $(expected_clients "$name" | wc -l) clients write"
+  [ "$name" = one ] || operation Switchover switch_over "$name"
+  operation Crash crash "$name"
+  operation "Crash without operator" crash_without_operator "$name"
+  operation "Rolling update" roll "$name"
+  [ "${WAYS[$name]}" != cluster ] || operation Resharding reshard "$name"
+  k delete pod "clients-$name" >/dev/null
 done
-
-step "Switchover"
-operation Switchover switch_over cache shards named
-
-step "A primary crashes"
-operation Crash crash "${CLUSTERS[@]}"
-
-step "A primary crashes while the operator is down"
-scale_operator 0
-in_each kill_primary "${CLUSTERS[@]}"
-scale_operator 1
-operation "Crash without operator" await_failover "${CLUSTERS[@]}"
-
-step "Rolling update"
-operation "Rolling update" roll "${CLUSTERS[@]}"
-
-step "Resharding from 3 to 4 shards"
-operation Resharding reshard shards named
 
 step "The table of docs/clients.md"
 print_table | tee "$DEMO/client-table" | sed 's/^/      /'
