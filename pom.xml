@@ -37,6 +37,7 @@
     <module>relay</module>
     <module>operator</module>
     <module>testkit</module>
+    <module>testkit-yaml</module>
     <module>spring/starter</module>
     <module>spring/starter-test</module>
     <module>quarkus/runtime</module>
@@ -171,6 +172,11 @@
       <dependency>
         <groupId>io.redtier</groupId>
         <artifactId>redtier-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.redtier</groupId>
+        <artifactId>redtier-testkit-yaml</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -646,6 +652,7 @@
               <sourceFileIncludes>
                 <include>io/redtier/*/*.java</include>
                 <include>io/redtier/runtime/document/*.java</include>
+                <include>io/redtier/testkit/yaml/*.java</include>
                 <include>io/redtier/spring/cache/*.java</include>
                 <include>io/redtier/spring/health/*.java</include>
                 <include>io/redtier/spring/method/*.java</include>

@@ -121,7 +121,7 @@ build() {
   fi
   local begun=$STATE/build-begun
   touch "$begun"
-  progress "built from source" build_jars -pl '!:redtier-benchmarks,!:redtier-apps,!spring/starter,!spring/starter-test'
+  progress "built from source" build_jars -pl '!:redtier-benchmarks,!:redtier-apps,!:redtier-testkit-yaml,!spring/starter,!spring/starter-test'
   mv "$begun" "$stamp"
 }
 

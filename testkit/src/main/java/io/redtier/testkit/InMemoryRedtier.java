@@ -6,6 +6,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testkit.manifests.ManifestSupport;
 import io.redtier.testkit.redis.MemoryRedis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,13 +94,19 @@ public final class InMemoryRedtier implements AutoCloseable {
     }
 
     /**
-     * Starts with the policies of a text, such as a file of the tests has it, or {@code policies.json} of a ConfigMap
-     * that the operator has published.
+     * Starts with the policies of a text. That is a policy document, such as {@code policies.json} of a ConfigMap that the
+     * operator has published, or the {@linkplain PolicyManifests Kubernetes manifests} of one workload.
      *
      * @throws io.redtier.runtime.document.InvalidDocumentException with all errors if anything is wrong with it
      */
     public static InMemoryRedtier start(String json) {
-        return start(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)));
+        return start(read(json));
+    }
+
+    private static PolicyDocument read(String text) {
+        return ManifestSupport.isManifest(text)
+                ? PolicyManifests.parse(text).document()
+                : PolicyDocuments.read(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -122,7 +129,7 @@ public final class InMemoryRedtier implements AutoCloseable {
 
     /** As {@link #start(String)}, with TLS. */
     public static InMemoryRedtier startWithTls(String json) {
-        return startWithTls(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)));
+        return startWithTls(read(json));
     }
 
     /** What the application under test is given. */
