@@ -38,6 +38,7 @@ nav:
   - Use from apps:
       - clients.md
       - policies.md
+      - local-development.md
       - add-redtier.md
       - framework-caches.md
       - tags.md

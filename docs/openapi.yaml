@@ -4,7 +4,8 @@ info:
   version: "1"
   description: |
     Locks, jobs, caches and rate limits for the app in the sidecar's pod. The guide is docs/local-api.md.
-    Each request needs the header `Redtier-Api: 1`. Errors are problem documents (RFC 9457).
+    Each request needs the header `Redtier-Api: 1`. If the sidecar has REDTIER_API_TOKEN, as in Compose, each request also
+    needs that value as a bearer token. Errors are problem documents (RFC 9457).
 servers:
   - url: http://127.0.0.1:15902
 security:
