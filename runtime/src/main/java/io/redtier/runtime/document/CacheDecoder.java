@@ -25,6 +25,7 @@ final class CacheDecoder {
 
     private static final long MAX_ATTEMPTS = 100;
     private static final long MAX_BATCH = 10_000;
+    private static final long MAX_LOADS = 100_000;
     private static final long MAX_PENDING = 10_000_000;
 
     private CacheDecoder() {}
@@ -55,7 +56,15 @@ final class CacheDecoder {
                         node.has("overBudget")
                                 ? new OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
                                 : null)
+                .loadLimit(node.has("loadLimit") ? loadLimit(node.object("loadLimit")) : null)
                 .build();
+    }
+
+    private static LoadLimit loadLimit(DocumentNode node) {
+        return new LoadLimit(
+                (int) node.integer("maxConcurrent", null, 1, MAX_LOADS),
+                (int) node.integer("maxQueued", (long) LoadLimit.DEFAULT_MAX_QUEUED, 0, MAX_LOADS),
+                node.duration("queueTimeout", LoadLimit.DEFAULT_QUEUE_TIMEOUT, MILLISECOND));
     }
 
     private static CacheEntry.Tags tags(DocumentNode cache) {

@@ -28,6 +28,7 @@ import java.time.Duration;
  * @param suspended          whether every read goes to its loader for now; changes go on removing what is stored
  * @param tags               whether values can carry tags; null: they cannot
  * @param overBudget         present while the namespace exceeds its memory budget, so that no new values are stored
+ * @param loadLimit          bounds the concurrent loads of each instance; null: they are not bounded
  */
 public record CacheEntry(
         String cluster,
@@ -50,7 +51,54 @@ public record CacheEntry(
         // Omitted if false, so that existing documents keep their revision.
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended,
         @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags,
-        @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget,
+        @JsonInclude(JsonInclude.Include.NON_NULL) LoadLimit loadLimit) {
+
+    /** A cache whose loads are not bounded. */
+    public CacheEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            Strategy strategy,
+            Duration ttl,
+            int ttlJitterPercent,
+            Duration negativeTtl,
+            RefreshAhead refreshAhead,
+            StampedeProtection stampedeProtection,
+            Storage storage,
+            NearCache nearCache,
+            ReadFrom readFrom,
+            OnRedisFailure onRedisFailure,
+            Invalidation invalidation,
+            WarmUp warmUp,
+            WriteBehind writeBehind,
+            HttpCaching http,
+            boolean suspended,
+            Tags tags,
+            OverBudget overBudget) {
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                strategy,
+                ttl,
+                ttlJitterPercent,
+                negativeTtl,
+                refreshAhead,
+                stampedeProtection,
+                storage,
+                nearCache,
+                readFrom,
+                onRedisFailure,
+                invalidation,
+                warmUp,
+                writeBehind,
+                http,
+                suspended,
+                tags,
+                overBudget,
+                null);
+    }
 
     /** A cache without tags. */
     public CacheEntry(
@@ -279,7 +327,7 @@ public record CacheEntry(
      *
      * @param mode    {@link Mode}
      * @param lease   how long one loader may work before another may start; above 0
-     * @param maxWait how long others wait for its result before they load for themselves; 0 or above
+     * @param maxWait how long others wait for its result before their instance loads the value itself; 0 or above
      * @param beta    eagerness of probabilistic early expiration; above 0
      */
     public record StampedeProtection(Mode mode, Duration lease, Duration maxWait, double beta) {
@@ -338,7 +386,7 @@ public record CacheEntry(
             @JsonInclude(JsonInclude.Include.NON_NULL) Duration staleFor) {
         /** The choice. */
         public enum Mode {
-            /** The loader is called for each read. */
+            /** The loader is called, and its value is not stored. */
             Bypass,
             /** What the near cache still has is served, else the loader is called. */
             ServeStale,

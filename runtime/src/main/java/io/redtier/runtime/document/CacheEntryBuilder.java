@@ -33,6 +33,7 @@ public final class CacheEntryBuilder {
     private boolean suspended;
     private CacheEntry.Tags tags;
     private OverBudget overBudget;
+    private LoadLimit loadLimit;
 
     CacheEntryBuilder() {}
 
@@ -57,6 +58,7 @@ public final class CacheEntryBuilder {
         suspended = entry.suspended();
         tags = entry.tags();
         overBudget = entry.overBudget();
+        loadLimit = entry.loadLimit();
     }
 
     public CacheEntryBuilder cluster(String value) {
@@ -159,6 +161,11 @@ public final class CacheEntryBuilder {
         return this;
     }
 
+    public CacheEntryBuilder loadLimit(LoadLimit value) {
+        loadLimit = value;
+        return this;
+    }
+
     public CacheEntry build() {
         Invalidation usual = strategy == Strategy.WriteThrough ? Invalidation.Update : Invalidation.Delete;
         return new CacheEntry(
@@ -181,6 +188,7 @@ public final class CacheEntryBuilder {
                 http,
                 suspended,
                 tags,
-                overBudget);
+                overBudget,
+                loadLimit);
     }
 }

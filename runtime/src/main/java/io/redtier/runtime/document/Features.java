@@ -39,6 +39,9 @@ public final class Features {
     /** A queue is paused. */
     public static final String PAUSED = "paused";
 
+    /** A cache bounds its concurrent loads. */
+    public static final String LOAD_LIMIT = "loadLimit";
+
     /** The features that this version implements. */
     public static final Set<String> SUPPORTED = Set.of(
             TAGS,
@@ -50,7 +53,8 @@ public final class Features {
             RESPONSE_COST,
             IDENTITY_HEADERS,
             MAX_DEAD_LETTERS,
-            PAUSED);
+            PAUSED,
+            LOAD_LIMIT);
 
     private Features() {}
 
@@ -98,6 +102,9 @@ public final class Features {
         }
         if (cache.http() != null && !cache.http().identityHeaders().isEmpty()) {
             used.add(IDENTITY_HEADERS);
+        }
+        if (cache.loadLimit() != null) {
+            used.add(LOAD_LIMIT);
         }
         return used;
     }

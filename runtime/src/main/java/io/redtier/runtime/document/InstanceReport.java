@@ -166,6 +166,9 @@ public record InstanceReport(
      * @param stampedesAverted reads that got the value that another was loading
      * @param withheld responses that were not cached since they may be for one user alone
      * @param hotKeys the estimated reads of the most frequently read keys; a few of them
+     * @param loadsInFlight loads that were running when the report was made
+     * @param sharedLoads reads that got the outcome of another caller's load without Redis
+     * @param rejectedLoads reads that the {@link LoadLimit} kept from loading
      */
     public record CacheCounts(
             long hits,
@@ -173,10 +176,19 @@ public record InstanceReport(
             long loads,
             long stampedesAverted,
             long withheld,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> hotKeys) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> hotKeys,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadsInFlight,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long sharedLoads,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long rejectedLoads) {
 
         public CacheCounts {
             hotKeys = hotKeys == null ? Map.of() : Map.copyOf(hotKeys);
+        }
+
+        /** Creates counts without running, shared or rejected loads. */
+        public CacheCounts(
+                long hits, long misses, long loads, long stampedesAverted, long withheld, Map<String, Long> hotKeys) {
+            this(hits, misses, loads, stampedesAverted, withheld, hotKeys, 0, 0, 0);
         }
 
         /** Creates counts without hot keys. */
@@ -199,7 +211,10 @@ public record InstanceReport(
                     loads + other.loads,
                     stampedesAverted + other.stampedesAverted,
                     withheld + other.withheld,
-                    keys);
+                    keys,
+                    loadsInFlight + other.loadsInFlight,
+                    sharedLoads + other.sharedLoads,
+                    rejectedLoads + other.rejectedLoads);
         }
     }
 

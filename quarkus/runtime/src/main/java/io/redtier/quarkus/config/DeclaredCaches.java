@@ -55,6 +55,18 @@ public interface DeclaredCaches {
         @WithName("stampede-protection.beta")
         Optional<Double> stampedeProtectionBeta();
 
+        /** How many loads this process runs at a time; by default any number. */
+        @WithName("load-limit.max-concurrent")
+        Optional<Integer> loadLimitMaxConcurrent();
+
+        /** How many further loads wait. */
+        @WithName("load-limit.max-queued")
+        Optional<Integer> loadLimitMaxQueued();
+
+        /** How long a load waits before its callers are rejected. */
+        @WithName("load-limit.queue-timeout")
+        Optional<String> loadLimitQueueTimeout();
+
         /** Storage format: Json or Hash. */
         @WithName("storage.format")
         Optional<String> storageFormat();
