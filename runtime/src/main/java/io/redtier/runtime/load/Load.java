@@ -1,0 +1,119 @@
+package io.redtier.runtime.load;
+
+import io.redtier.runtime.CacheLoadException;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A load that may run now. Its caller ends it with {@link #share}, {@link #fail} or {@link #abandon}, of which only the first call
+ * has an effect. Thread-safe.
+ */
+public final class Load implements Turn {
+
+    private final KeyLoads owner;
+    private final Set<String> keys;
+    private final LoadGate.Slot slot;
+    private final LoadContext context;
+    private final long startedAt = System.nanoTime();
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private Timeout overdue;
+    private Timeout expiry;
+
+    /** @param keys those for which other callers wait; empty if the load is not shared */
+    Load(KeyLoads owner, Set<String> keys, LoadGate.Slot slot, LoadContext outer) {
+        this.owner = owner;
+        this.keys = keys;
+        this.slot = slot;
+        this.context = new LoadContext(slot, keys, outer);
+    }
+
+    public Set<String> keys() {
+        return keys;
+    }
+
+    long startedAt() {
+        return startedAt;
+    }
+
+    /** Calls the loader, whose reads of the same cache then use the slot of this load. */
+    public <R> R call(Supplier<R> loader) {
+        return context.call(loader);
+    }
+
+    /** Lets a load of another key start, because the origin has answered. */
+    public void freeSlot() {
+        slot.close();
+    }
+
+    /**
+     * Passes the result to the callers that may share it.
+     *
+     * @param results is called only for keys that such callers wait for; gives null if a result cannot be shared
+     */
+    public void share(Function<String, Shared> results) {
+        if (end()) {
+            owner.ended(this, results, null);
+        }
+    }
+
+    /** Ends a load that failed. An interruption or cancellation is not passed on: after two, the callers run their own loads. */
+    public void fail(Throwable cause) {
+        boolean interrupted = cause instanceof CancellationException
+                || cause instanceof InterruptedException
+                || cause instanceof CacheLoadException && cause.getCause() instanceof InterruptedException
+                || Thread.currentThread().isInterrupted();
+        if (end()) {
+            owner.ended(this, null, interrupted ? Retry.ALONE : new Failed(cause));
+        }
+    }
+
+    /** Lets the waiting callers run their own loads, because this one will have nothing for them soon. */
+    public void stopSharing() {
+        if (!ended.get()) {
+            owner.dissolve(this);
+        }
+    }
+
+    /** Ends a load without an outcome, so that the next caller loads. */
+    public void abandon() {
+        if (end()) {
+            owner.ended(this, null, null);
+        }
+    }
+
+    /** Makes room for other loads when the policy's lease is over, for a caller that may never end this one. */
+    public synchronized void expireAfterLease() {
+        if (expiry == null && !ended.get()) {
+            expiry = Timeout.after(owner.leaseNanos(), () -> {
+                freeSlot();
+                owner.overdue(this);
+            });
+        }
+    }
+
+    /** Lets the next load of its keys start when the policy's lease is over. */
+    synchronized void watchLease() {
+        if (overdue == null && !ended.get()) {
+            overdue = Timeout.after(startedAt + owner.leaseNanos() - System.nanoTime(), () -> owner.overdue(this));
+        }
+    }
+
+    private boolean end() {
+        if (!ended.compareAndSet(false, true)) {
+            return false;
+        }
+        synchronized (this) {
+            if (overdue != null) {
+                overdue.cancel();
+            }
+            if (expiry != null) {
+                expiry.cancel();
+            }
+        }
+        slot.close();
+        return true;
+    }
+}

@@ -1,0 +1,62 @@
+package io.redtier.runtime.load;
+
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The loads on whose behalf a thread runs, innermost first. Immutable.
+ */
+public final class LoadContext {
+
+    private static final ThreadLocal<LoadContext> CURRENT = new ThreadLocal<>();
+
+    private final LoadGate.Slot slot;
+    private final Set<String> keys;
+    private final LoadContext outer;
+
+    LoadContext(LoadGate.Slot slot, Set<String> keys, LoadContext outer) {
+        this.slot = slot;
+        this.keys = keys;
+        this.outer = outer;
+    }
+
+    /** Returns null outside of loaders. */
+    static LoadContext current() {
+        return CURRENT.get();
+    }
+
+    /** Returns work that belongs to the current loader, in whichever thread it runs. */
+    public static <R> Supplier<R> carry(Supplier<R> work) {
+        LoadContext context = CURRENT.get();
+        return context == null ? work : () -> context.call(work);
+    }
+
+    <R> R call(Supplier<R> loader) {
+        LoadContext previous = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            return loader.get();
+        } finally {
+            CURRENT.set(previous);
+        }
+    }
+
+    /** Returns the innermost slot of a cache that is still in use, or null. */
+    LoadGate.Slot slotIn(LoadGate gate) {
+        for (LoadContext load = this; load != null; load = load.outer) {
+            if (load.slot.isOpenIn(gate)) {
+                return load.slot;
+            }
+        }
+        return null;
+    }
+
+    boolean isLoading(LoadGate gate, String key) {
+        for (LoadContext load = this; load != null; load = load.outer) {
+            if (load.slot.isOpenIn(gate) && load.keys.contains(key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
