@@ -28,7 +28,7 @@ public interface AsyncCache<T> {
      * As {@link Cache#get}: a miss is loaded by one of all processes, while the others wait for up to {@code maxWait} of
      * the policy.
      *
-     * @return fails with what the loader failed with, and with {@link RedisUnavailableException} only with {@code
+     * @return fails with what the loader failed with, with {@link LoadRejectedException} only with a {@code loadLimit}, and with {@link RedisUnavailableException} only with {@code
      * onRedisFailure: Fail}
      */
     CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader);
@@ -37,8 +37,9 @@ public interface AsyncCache<T> {
      * Handles a miss of {@link CacheSteps#find} for a caller that has no loader function. While another caller loads the
      * key, waits for up to {@code maxWait} of the policy. The methods of the lease wait for Redis.
      *
-     * @return the cached value, which is null for a cached absence; or the lease to load it; or neither, if the caller is
-     *     to load the value without storing it. Fails as {@link #get} does
+     * @return the cached value, which is null for a cached absence; or the lease to load it; or neither, if the cache is
+     *     suspended or has no policy. After {@code maxWait}, and while Redis is unavailable, the lease stores nothing, and passes
+     *     the value to the other callers of this process. Fails as {@link #get} does
      */
     default CompletionStage<CacheSteps.Claim<T>> claim(String key) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support leases");

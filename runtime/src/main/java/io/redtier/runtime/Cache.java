@@ -16,16 +16,18 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Cache<T> {
     /**
-     * The value of a key; a miss is loaded. Of all processes that miss at once, one loads while the others wait for up
-     * to {@code maxWait} of the policy and then load for themselves without storing.
+     * Returns the value of a key, and loads it after a miss. Of all processes that miss at once, one loads while the others wait
+     * for up to {@code maxWait} of the policy. After that, and while Redis is unavailable, the callers of one process share a load
+     * without storing its value. Each gets its own copy, and shares only a load that starts after its call began.
      *
-     * <p>While Redis is unavailable, or the policy is gone from the document, the loader is called for each read,
-     * unless the policy says {@code Fail}, or {@code ServeStale} and the value is in the memory of this process.
+     * <p>While Redis is unavailable, the call fails if the policy says {@code Fail}. With {@code ServeStale}, it returns the value
+     * in the memory of this process, if there is one. Without a policy, the loader is called for each read.
      *
      * <p>With strategy {@code RefreshAhead} or {@code Probabilistic} stampede protection the loader may also be called
      * after this method has returned, in a thread of the library.
      *
      * @throws CacheLoadException        if the loader threw a checked exception; unchecked ones pass unchanged
+     * @throws LoadRejectedException     only with a {@code loadLimit}, if the call cannot wait any longer for its load
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     Lookup<T> get(String key, CacheLoader<? extends T> loader);
@@ -51,6 +53,7 @@ public interface Cache<T> {
      * @return a {@link Lookup} for each key, in their order
      * @throws CacheLoadException        if the loader threw a checked exception, or returned null; unchecked ones pass
      * unchanged. Nothing is stored of what it was asked for.
+     * @throws LoadRejectedException     only with a {@code loadLimit}, if the call cannot wait any longer for its load
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     Map<String, Lookup<T>> getAll(Collection<String> keys, BulkCacheLoader<? extends T> loader);

@@ -18,11 +18,11 @@ public record Lookup<T>(T value, Source source) {
         NEGATIVE_HIT,
         /** From the memory of this process, where the policy allows that; also that there is no such thing. */
         NEAR_HIT,
-        /** From the memory of this process and possibly old: Redis is unavailable, and the policy allows that. */
+        /** From the memory of this process and possibly old: Redis is unavailable or the load was rejected, and the policy allows that. */
         STALE,
         /** From the loader; stored unless it is too large or was invalidated during the load. */
         LOADED,
-        /** From the loader and not stored: Redis or its policy is unavailable, or another loader took too long. */
+        /** From the loader of this or another caller, and not stored: Redis or its policy is unavailable, or another loader took too long. */
         BYPASS
     }
 
@@ -31,7 +31,7 @@ public record Lookup<T>(T value, Source source) {
         return Optional.ofNullable(value);
     }
 
-    /** Whether the loader was spared. */
+    /** Whether the value came from the cache. */
     public boolean isHit() {
         return source != Source.LOADED && source != Source.BYPASS;
     }

@@ -134,10 +134,12 @@ class AsyncCacheIT {
 
     @Test
     void whoWaitsTooLongLoadsWithoutStoring() {
-        try (Redtier redtier = redtier(Duration.ofMillis(200), OnRedisFailure.Mode.Bypass)) {
+        try (Redtier redtier = redtier(Duration.ofMillis(200), OnRedisFailure.Mode.Bypass);
+                Redtier other = redtier()) {
             AsyncCache<String> cache = redtier.asyncCache("products", String.class);
             CompletableFuture<String> slow = new CompletableFuture<>();
-            CompletableFuture<Lookup<String>> first = get(cache, "42", key -> slow);
+            CompletableFuture<Lookup<String>> first =
+                    get(other.asyncCache("products", String.class), "42", key -> slow);
             await().until(() ->
                     redtier.cache("products", String.class).explain("42").loading() != null);
             assertThat(get(cache, "42", loaded("own")).join()).isEqualTo(new Lookup<>("own", Source.BYPASS));

@@ -2,11 +2,15 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.Tier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -123,6 +128,78 @@ class CacheHistoriesIT {
         TagHistories.check(List.of(servers.primary()), cache, evicting);
     }
 
+    /** Redis is killed and restarted empty all the time, so reads are answered by Redis, by shared loads and by their own. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            shared loads | "ttl": "1h", "stampedeProtection": {"maxWait": "2ms"}
+            short leases | "ttl": "1h", "stampedeProtection": {"lease": "1ms", "maxWait": "0s"}, "loadLimit": {"maxConcurrent": 2, "queueTimeout": "1m"}
+            """)
+    void noReadIsOlderThanACompletedChangeAcrossOutages(String name, String cache) throws Exception {
+        RedisServers.Server server = servers.primary();
+        Thing thing = new Thing();
+        Queue<String> violations = new ConcurrentLinkedQueue<>();
+        AtomicLong hits = new AtomicLong();
+        AtomicBoolean over = new AtomicBoolean();
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        Counter shared = meters.counter("redtier.cache.calls", "cache", "products", "result", "shared");
+        ExecutorService executor = Executors.newFixedThreadPool(THREADS);
+        Redtier.Builder builder = Instances.patient()
+                .retryFor(Duration.ZERO)
+                .maxConnections(THREADS)
+                .document(cacheDocument(server.address(), cache));
+        try (Redtier other = builder.build();
+                Redtier one = builder.meterRegistry(meters).build()) {
+            AtomicBoolean down = new AtomicBoolean();
+            List<Future<?>> workers = new ArrayList<>();
+            for (int thread = 0; thread < THREADS; thread++) {
+                Cache<Long> versions = (thread % 2 == 0 ? one : other).cache("products", Long.class);
+                workers.add(executor.submit(() -> {
+                    while (!over.get()) {
+                        int dice = ThreadLocalRandom.current().nextInt(3, 20);
+                        if (dice > 3) {
+                            read(versions, "0", thing, violations, hits, dice);
+                        } else {
+                            changeDespiteOutage(versions, thing, down);
+                        }
+                    }
+                }));
+            }
+            for (int outage = 0; outage < 2; outage++) {
+                long hitsBefore = hits.get();
+                await().atMost(Duration.ofSeconds(60)).until(() -> hits.get() > hitsBefore + 50);
+                server.kill();
+                down.set(true);
+                double sharedBefore = shared.count();
+                await().atMost(Duration.ofSeconds(60)).until(() -> shared.count() > sharedBefore + 200);
+                synchronized (thing) {
+                    down.set(false);
+                }
+                server = servers.restart(server);
+            }
+            over.set(true);
+            for (Future<?> worker : workers) {
+                worker.get(120, TimeUnit.SECONDS);
+            }
+        } finally {
+            over.set(true);
+            executor.shutdownNow();
+        }
+        assertThat(violations).isEmpty();
+    }
+
+    /** A change is complete when Redis has confirmed its invalidation, or when no Redis holds an older value. */
+    private static void changeDespiteOutage(Cache<Long> cache, Thing thing, AtomicBoolean down) {
+        int place;
+        boolean withoutRedis;
+        synchronized (thing) {
+            place = thing.commit(Thing.newValue());
+            withoutRedis = down.get();
+        }
+        if (withoutRedis || cache.invalidate("0")) {
+            thing.completed.accumulateAndGet(place, Math::max);
+        }
+    }
+
     private static Redtier instance(RedisServers.Server server, String cache) {
         return Instances.patient()
                 .document(cacheDocument(server.address(), cache))
@@ -134,8 +211,13 @@ class CacheHistoriesIT {
         int dice = ThreadLocalRandom.current().nextInt(20);
         if (dice <= 3) {
             change(cache, key, thing, dice);
-            return;
+        } else {
+            read(cache, key, thing, violations, hits, dice);
         }
+    }
+
+    private static void read(
+            Cache<Long> cache, String key, Thing thing, Queue<String> violations, AtomicLong hits, int dice) {
         int floor = thing.completed.get();
         CacheLoader<Long> loader = id -> {
             long read = thing.current;

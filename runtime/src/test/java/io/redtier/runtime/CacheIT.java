@@ -113,7 +113,7 @@ class CacheIT {
     }
 
     @Test
-    void aHangingLoaderBlocksReadersForMaxWaitAndTheKeyForItsLease() throws Exception {
+    void aHangingLoaderBlocksItsKeyOnlyForItsLease() throws Exception {
         ExecutorService executor = Executors.newSingleThreadExecutor();
         CountDownLatch loading = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);

@@ -1,109 +1,93 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.CacheSteps.Claim;
 import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
 import io.redtier.runtime.redis.KeyLength;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** Implements {@link io.redtier.runtime.AsyncCache#claim}. Thread-safe. */
 record AsyncClaims<T>(
-        String name,
+        Origin origin,
         SnapshotSource<T> snapshots,
-        CacheMeters meters,
         AsyncOperations operations,
-        AsyncMisses<T> misses) {
+        AsyncMisses<T> misses,
+        AsyncLoads loads) {
 
     CompletableFuture<Claim<T>> claim(String key) {
-        return operations.run(() -> start(key), unwanted -> {
+        return operations.run(() -> start(key, Caller.now()), unwanted -> {
             if (unwanted.lease() != null) {
                 unwanted.lease().release();
             }
         });
     }
 
-    private CompletableFuture<Claim<T>> start(String key) {
-        KeyLength.check("cache", name, key);
+    private CompletableFuture<Claim<T>> start(String key, Caller caller) {
+        KeyLength.check("cache", origin.cache(), key);
         CacheSnapshot<T> snapshot = snapshots.readable();
-        if (snapshot == null) {
-            return CompletableFuture.completedFuture(bypass());
+        if (snapshot != null) {
+            return ask(snapshot, key, caller, snapshot.maxWait(key, caller));
         }
+        if (origin.loads().isLimited()) {
+            return await(Miss.uncached(origin, null, key, caller));
+        }
+        origin.meters().count(Event.BYPASS);
+        return CompletableFuture.completedFuture(new Claim<>(null, null));
+    }
+
+    private CompletableFuture<Claim<T>> ask(CacheSnapshot<T> snapshot, String key, Caller caller, Duration maxWait) {
         return snapshot.refresh(operations, snapshot.policy().readFrom())
-                .thenCompose(refreshed -> await(LeasedLoad.of(snapshot, key)))
-                .exceptionally(failure -> withoutRedis(snapshot, key, AsyncOperations.cause(failure)));
+                .thenCompose(refreshed -> {
+                    LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
+                    return misses.claim(lease, maxWait).thenApply(claim -> next(lease, claim, caller));
+                })
+                .exceptionally(failure -> () -> withoutRedis(snapshot, key, caller, AsyncOperations.cause(failure)))
+                .thenCompose(Supplier::get);
     }
 
-    private CompletableFuture<Claim<T>> await(LeasedLoad<T> load) {
-        return misses.claim(load).thenApply(claim -> {
-            if (claim.found() != null) {
-                load.snapshot().keepNear(load.key(), load.store(), load.mark(), claim.found());
-                return found(load.snapshot().hit(claim.found()));
-            }
-            return claim.granted()
-                    ? new Claim<>(
-                            null,
-                            new AwaitedLease<>(
-                                    new PolicySteps.HeldLease<>(load, false, System.nanoTime()),
-                                    () -> misses.loaded(load)))
-                    : bypass();
-        });
+    private Supplier<CompletableFuture<Claim<T>>> next(LeasedLoad<T> lease, LeasedLoad.Claim<T> claim, Caller caller) {
+        if (claim.found() == null) {
+            return () -> await(Miss.of(lease, claim.granted(), caller));
+        }
+        lease.snapshot().keepNear(lease.key(), lease.store(), lease.mark(), claim.found());
+        return () -> CompletableFuture.completedFuture(found(lease.snapshot().hit(claim.found())));
     }
 
-    private Claim<T> withoutRedis(CacheSnapshot<T> snapshot, String key, Throwable failure) {
+    private CompletableFuture<Claim<T>> withoutRedis(
+            CacheSnapshot<T> snapshot, String key, Caller caller, Throwable failure) {
         if (!(failure instanceof RedisUnavailableException unavailable)) {
             throw new CompletionException(failure);
         }
         snapshot.failIfConfigured(unavailable);
         Lookup<T> stale = snapshot.stale(key);
-        return stale == null ? bypass() : found(stale);
+        return stale == null
+                ? await(Miss.uncached(origin, snapshot, key, caller))
+                : CompletableFuture.completedFuture(found(stale));
+    }
+
+    private CompletableFuture<Claim<T>> await(Miss<T> miss) {
+        return loads.await(
+                miss,
+                new AsyncLoads.Next<>(
+                        this::lease,
+                        this::found,
+                        () -> ask(miss.snapshot(), miss.key(), miss.caller(), Duration.ZERO)));
+    }
+
+    private CompletableFuture<Claim<T>> lease(Miss<T> miss, Load load) {
+        return CompletableFuture.completedFuture(
+                new Claim<>(null, ClaimedLease.of(miss, load, false, () -> misses.loaded(miss))));
     }
 
     private Claim<T> found(Lookup<T> lookup) {
         return new Claim<>(new Found<>(lookup.value(), lookup.source(), false), null);
-    }
-
-    private Claim<T> bypass() {
-        meters.count(Event.BYPASS);
-        return new Claim<>(null, null);
-    }
-
-    /** A lease whose end wakes the callers of this process that wait for its key. */
-    private record AwaitedLease<V>(CacheLease<V> lease, Runnable wake) implements CacheLease<V> {
-        @Override
-        public boolean store(V value, Duration atMost) {
-            try {
-                return lease.store(value, atMost);
-            } finally {
-                wake.run();
-            }
-        }
-
-        @Override
-        public boolean storeAt(String key, V value, Duration kept) {
-            return lease.storeAt(key, value, kept);
-        }
-
-        @Override
-        public void release() {
-            lease.release();
-            wake.run();
-        }
-
-        @Override
-        public CacheLease<V> tagged(Collection<String> tags) {
-            return new AwaitedLease<>(lease.tagged(tags), wake);
-        }
-
-        @Override
-        public boolean isInvalidated(Collection<String> tags) {
-            return lease.isInvalidated(tags);
-        }
     }
 }

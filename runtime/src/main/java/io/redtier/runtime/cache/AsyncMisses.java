@@ -27,8 +27,8 @@ final class AsyncMisses<T> {
     }
 
     /** As {@link LeasedLoad#claim}. */
-    CompletableFuture<LeasedLoad.Claim<T>> claim(LeasedLoad<T> load) {
-        Member member = new Member(load);
+    CompletableFuture<LeasedLoad.Claim<T>> claim(LeasedLoad<T> load, Duration maxWait) {
+        Member member = new Member(load, maxWait);
         if (load.snapshot().isExclusive()) {
             groups.computeIfAbsent(load.store(), Group::new).add(member);
         } else {
@@ -39,8 +39,8 @@ final class AsyncMisses<T> {
     }
 
     /** To be called when a load has ended, since others may wait for it. */
-    void loaded(LeasedLoad<T> load) {
-        Group group = groups.get(load.store());
+    void loaded(Miss<T> miss) {
+        Group group = miss.granted() ? groups.get(miss.lease().store()) : null;
         if (group != null) {
             group.askSoon();
         }
@@ -52,10 +52,9 @@ final class AsyncMisses<T> {
         final CompletableFuture<LeasedLoad.Claim<T>> claim = new CompletableFuture<>();
         boolean waited;
 
-        Member(LeasedLoad<T> load) {
+        Member(LeasedLoad<T> load, Duration maxWait) {
             this.load = load;
-            this.deadline = System.nanoTime()
-                    + load.snapshot().policy().stampedeProtection().maxWait().toNanos();
+            this.deadline = System.nanoTime() + maxWait.toNanos();
         }
 
         /** Each in a task of its own, since the application's callbacks follow. */

@@ -6,18 +6,19 @@ import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
-import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Reads and writes the cache of a {@link PolicyCache} for callers that hold no thread while they wait. */
 final class AsyncPolicyCache<T> implements AsyncCache<T> {
@@ -59,8 +60,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         this.tagLogs = cache.tagLogs;
     }
 
-    /** What the cache has for a reader; both null: nothing, and the loader is to be called without storing. */
-    private record Answer<V>(Lookup<V> found, LeasedLoad<V> toLoad) {}
+    /** What the cache has for a reader: one of the two. */
+    private record Answer<V>(Lookup<V> found, Miss<V> miss) {}
 
     @Override
     public CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader) {
@@ -68,25 +69,36 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             KeyLength.check("cache", name, key);
             CacheSnapshot<T> snapshot = snapshots.readable();
             if (snapshot == null) {
-                return bypass(key, loader);
+                return load(Miss.uncached(snapshots.origin(), null, key, Caller.now()), loader);
             }
             Lookup<T> near = snapshot.nearHit(key);
             if (near != null) {
                 return CompletableFuture.completedFuture(near);
             }
-            return read(snapshot, key, loader)
-                    .exceptionally(failure -> new Answer<>(stale(snapshot, key, failure), null))
-                    .thenCompose(answer -> {
-                        if (answer.found() != null) {
-                            return CompletableFuture.completedFuture(answer.found());
-                        }
-                        return answer.toLoad() == null ? bypass(key, loader) : load(answer.toLoad(), loader);
-                    });
+            Caller caller = Caller.now();
+            return get(snapshot, key, loader, caller, snapshot.maxWait(key, caller));
         });
     }
 
+    private CompletableFuture<Lookup<T>> get(
+            CacheSnapshot<T> snapshot,
+            String key,
+            AsyncCacheLoader<? extends T> loader,
+            Caller caller,
+            Duration maxWait) {
+        return read(snapshot, key, loader, caller, maxWait)
+                .exceptionally(failure -> withoutRedis(snapshot, key, caller, failure))
+                .thenCompose(answer -> answer.found() == null
+                        ? load(answer.miss(), loader)
+                        : CompletableFuture.completedFuture(answer.found()));
+    }
+
     private CompletableFuture<Answer<T>> read(
-            CacheSnapshot<T> snapshot, String key, AsyncCacheLoader<? extends T> loader) {
+            CacheSnapshot<T> snapshot,
+            String key,
+            AsyncCacheLoader<? extends T> loader,
+            Caller caller,
+            Duration maxWait) {
         CacheStore store = snapshot.store(key);
         NearCache.Mark mark = snapshot.mark(key);
         CompletableFuture<Void> generation =
@@ -98,7 +110,7 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                 .thenCompose(parts -> {
                     Decoded<T> found = snapshot.decode(store, parts);
                     if (found == null) {
-                        return claim(LeasedLoad.of(snapshot, key));
+                        return claim(LeasedLoad.of(snapshot, key), caller, maxWait);
                     }
                     snapshot.keepNear(key, store, mark, found);
                     loads.refreshIfDue(refresher, snapshot, key, found, loader);
@@ -106,10 +118,10 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                 });
     }
 
-    private CompletableFuture<Answer<T>> claim(LeasedLoad<T> load) {
-        return misses.claim(load).thenApply(claim -> {
+    private CompletableFuture<Answer<T>> claim(LeasedLoad<T> load, Caller caller, Duration maxWait) {
+        return misses.claim(load, maxWait).thenApply(claim -> {
             if (claim.found() == null) {
-                return new Answer<>(null, claim.granted() ? load : null);
+                return new Answer<>(null, Miss.of(load, claim.granted(), caller));
             }
             CacheSnapshot<T> snapshot = load.snapshot();
             snapshot.keepNear(load.key(), load.store(), load.mark(), claim.found());
@@ -117,27 +129,28 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         });
     }
 
-    private CompletableFuture<Lookup<T>> load(LeasedLoad<T> load, AsyncCacheLoader<? extends T> loader) {
-        return loads.load(load, loader).whenComplete((lookup, failure) -> misses.loaded(load));
+    CompletableFuture<Lookup<T>> load(Miss<T> miss, AsyncCacheLoader<? extends T> loader) {
+        return loads.await(
+                miss,
+                new AsyncLoads.Next<>(
+                        (leader, load) -> loads.lead(leader, load, loader)
+                                .whenComplete((lookup, failure) -> misses.loaded(leader)),
+                        Function.identity(),
+                        () -> get(miss.snapshot(), miss.key(), loader, miss.caller(), Duration.ZERO)));
     }
 
-    /** A stale value; null: the loader is to be called. */
-    private static <T> Lookup<T> stale(CacheSnapshot<T> snapshot, String key, Throwable failure) {
+    private static <T> Answer<T> withoutRedis(CacheSnapshot<T> snapshot, String key, Caller caller, Throwable failure) {
         if (AsyncOperations.cause(failure) instanceof RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
-            return snapshot.stale(key);
+            Lookup<T> stale = snapshot.stale(key);
+            return new Answer<>(stale, stale == null ? Miss.uncached(snapshot.origin(), snapshot, key, caller) : null);
         }
         throw new CompletionException(AsyncOperations.cause(failure));
     }
 
-    private CompletableFuture<Lookup<T>> bypass(String key, AsyncCacheLoader<? extends T> loader) {
-        meters.count(Event.BYPASS);
-        return loads.<T>call(key, loader).thenApply(value -> new Lookup<>(value, Source.BYPASS));
-    }
-
     @Override
     public CompletionStage<CacheSteps.Claim<T>> claim(String key) {
-        return new AsyncClaims<>(name, snapshots, meters, operations, misses).claim(key);
+        return new AsyncClaims<>(snapshots.origin(), snapshots, operations, misses, loads).claim(key);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.CacheStore.MissAction;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.ScriptValues;
@@ -14,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads many keys of one cache and loads the missing ones under leases. Leases are held only while this caller's own
- * keys are loaded, never while it waits for others: callers with common keys cannot deadlock. Not thread-safe.
+ * Reads many keys of one cache and loads the missing ones under leases. It holds no lease while it polls
+ * for the leases of others: callers with common keys cannot deadlock. Not thread-safe.
  */
 final class BulkRead<T> {
     private static final Logger LOG = LoggerFactory.getLogger(BulkRead.class);
@@ -37,6 +40,11 @@ final class BulkRead<T> {
     private final Map<String, CacheStore> stores = new HashMap<>();
     private final Map<String, NearCache.Mark> marks = new HashMap<>();
     private final Map<String, Lookup<T>> found = new LinkedHashMap<>();
+    private final Caller caller = Caller.now();
+
+    /** The keys whose leases this caller holds. */
+    private final Set<String> leased = new HashSet<>();
+
     private final CacheVersion version;
 
     BulkRead(CacheSnapshot<T> snapshot, Refresher refresher, BulkCacheLoader<? extends T> loader) {
@@ -62,7 +70,7 @@ final class BulkRead<T> {
     private void useFallback(List<String> keys, RedisUnavailableException e) {
         snapshot.failIfConfigured(e);
         keys.forEach(key -> found.put(key, snapshot.stale(key)));
-        bypass(keys.stream().filter(key -> found.get(key) == null).toList());
+        load(keys.stream().filter(key -> found.get(key) == null).toList(), false);
     }
 
     private List<String> missing() {
@@ -123,19 +131,22 @@ final class BulkRead<T> {
         for (List<String> pending = missing(); !pending.isEmpty(); pending = missing()) {
             Map<MissAction, List<String>> answers = acquireLeases(pending);
             if (answers.containsKey(MissAction.LOAD_AND_STORE)) {
-                load(new LinkedHashSet<>(answers.get(MissAction.LOAD_AND_STORE)));
+                leased.addAll(answers.get(MissAction.LOAD_AND_STORE));
+                load(answers.get(MissAction.LOAD_AND_STORE), true);
             }
             if (answers.containsKey(MissAction.READ_AGAIN)) {
                 read(answers.get(MissAction.READ_AGAIN));
             }
-            bypass(answers.getOrDefault(MissAction.LOAD, List.of()));
+            load(answers.getOrDefault(MissAction.LOAD, List.of()), true);
             if (answers.keySet().equals(Set.of(MissAction.WAIT))) {
                 if (!waited) {
                     snapshot.meters().count(Event.WAIT);
                     waited = true;
                 }
-                if (!LeasedLoad.pauseUntil(deadline)) {
-                    bypass(missing());
+                if (pending.stream()
+                                .anyMatch(key -> snapshot.maxWait(key, caller).isZero())
+                        || !LeasedLoad.pauseUntil(deadline)) {
+                    load(missing(), true);
                 }
             }
         }
@@ -170,27 +181,61 @@ final class BulkRead<T> {
         return answers;
     }
 
-    private void load(Set<String> keys) {
-        List<String> unused = new ArrayList<>(keys);
+    /** @param redisAnswers whether Redis is asked again after a wait */
+    private void load(List<String> keys, boolean redisAnswers) {
         try {
-            long start = System.nanoTime();
-            Map<String, T> values = LoaderCalls.loadAll(snapshot.name(), keys, loader);
-            int millis = snapshot.meters().loaded(System.nanoTime() - start);
-            snapshot.meters().count(Event.BULK_MISS, keys.size() - 1);
-            Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
-            values.forEach((key, value) -> {
-                EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
-                        snapshot, key, value, version, millis, ChronoUnit.FOREVER.getDuration());
-                if (encoded != null) {
-                    toStore.put(key, encoded);
+            new BulkLoads<>(snapshot.origin(), snapshot, caller, found).run(keys, (batch, load, waited) -> {
+                if (waited && redisAnswers) {
+                    renewLeases(batch);
                 }
+                load(batch.stream().filter(key -> found.get(key) == null).toList(), load);
             });
-            values.forEach((key, value) -> found.put(key, new Lookup<>(value, Source.LOADED)));
-            unused.removeAll(toStore.keySet());
-            store(toStore);
         } finally {
-            release(unused);
+            if (!leased.isEmpty()) {
+                release(List.copyOf(leased));
+                leased.clear();
+            }
         }
+    }
+
+    private void renewLeases(Set<String> keys) {
+        try {
+            List<String> granted = acquireLeases(List.copyOf(keys)).getOrDefault(MissAction.LOAD_AND_STORE, List.of());
+            leased.removeAll(keys);
+            leased.addAll(granted);
+        } catch (RedisUnavailableException e) {
+            LOG.debug("cache \"{}\" could not renew its load leases", snapshot.name(), e);
+        }
+    }
+
+    /** Calls the loader, and stores the values whose leases are held. */
+    private void load(List<String> keys, Load load) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        List<String> storable = keys.stream().filter(leased::contains).toList();
+        snapshot.meters().count(Event.BYPASS, keys.size() - storable.size());
+        long start = System.nanoTime();
+        Map<String, T> values =
+                load.call(() -> LoaderCalls.loadAll(snapshot.name(), new LinkedHashSet<>(keys), loader));
+        load.freeSlot();
+        values.forEach((key, value) ->
+                found.put(key, new Lookup<>(value, leased.contains(key) ? Source.LOADED : Source.BYPASS)));
+        if (storable.isEmpty()) {
+            return;
+        }
+        int millis = snapshot.meters().loaded(System.nanoTime() - start);
+        snapshot.meters().count(Event.BULK_MISS, storable.size() - 1);
+        Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
+        for (String key : storable) {
+            EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
+                    snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
+            if (encoded != null) {
+                toStore.put(key, encoded);
+            }
+        }
+        leased.removeAll(toStore.keySet());
+        store(toStore);
     }
 
     private void store(Map<String, EncodedEntry<T>> toStore) {
@@ -239,19 +284,14 @@ final class BulkRead<T> {
                 keys.stream().map(stores::get).map(call).toList());
     }
 
-    /** Loads values without storing them. */
-    private void bypass(List<String> keys) {
-        if (!keys.isEmpty()) {
-            found.putAll(bypass(snapshot.name(), snapshot.meters(), keys, loader));
-        }
-    }
-
-    static <T> Map<String, Lookup<T>> bypass(
-            String cache, CacheMeters meters, List<String> keys, BulkCacheLoader<? extends T> loader) {
-        meters.count(Event.BYPASS, keys.size());
+    /** Loads the values of a cache that is not active. */
+    static <T> Map<String, Lookup<T>> bypass(Origin origin, List<String> keys, BulkCacheLoader<? extends T> loader) {
         Map<String, Lookup<T>> loaded = new LinkedHashMap<>();
-        LoaderCalls.<T>loadAll(cache, new LinkedHashSet<>(keys), loader)
-                .forEach((key, value) -> loaded.put(key, new Lookup<>(value, Source.BYPASS)));
+        new BulkLoads<>(origin, null, Caller.now(), loaded).run(keys, (batch, load, waited) -> {
+            origin.meters().count(Event.BYPASS, batch.size());
+            load.call(() -> LoaderCalls.<T>loadAll(origin.cache(), new LinkedHashSet<>(batch), loader))
+                    .forEach((key, value) -> loaded.put(key, new Lookup<>(value, Source.BYPASS)));
+        });
         return loaded;
     }
 }

@@ -1,15 +1,18 @@
 package io.redtier.runtime.cache;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
+import io.redtier.runtime.load.CacheLoads;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
 
 /** Counts hits, misses, loads and refreshes of one cache. Thread-safe. */
 final class CacheMeters {
@@ -17,6 +20,7 @@ final class CacheMeters {
     private static final Set<Event> HITS = EnumSet.of(Event.HIT, Event.NEGATIVE_HIT, Event.NEAR_HIT, Event.STALE);
 
     private final Map<Event, Counter> counters = new EnumMap<>(Event.class);
+    private final MeterRegistry registry;
     private final Timer loads;
     private final String cache;
     private final NotCachedReasons reasons;
@@ -26,6 +30,7 @@ final class CacheMeters {
     /** @param countsHits false where only the caller can tell whether a found entry is usable */
     CacheMeters(String cache, MeterRegistry registry, NotCachedReasons reasons, boolean countsHits) {
         this.cache = cache;
+        this.registry = registry;
         this.reasons = reasons;
         this.countsHits = countsHits;
         loads = registry.timer("redtier.cache.loads", "cache", cache);
@@ -45,6 +50,21 @@ final class CacheMeters {
                     .description("Estimated time saved at the origin: cache hits multiplied by the mean load time")
                     .tag("cache", cache)
                     .strongReference(true)
+                    .register(registry);
+        }
+    }
+
+    /** Publishes the loads that run and wait. */
+    void watch(CacheLoads cacheLoads) {
+        gauge("redtier.cache.loads.running", "Loads in flight", cacheLoads, CacheLoads::running);
+        gauge("redtier.cache.loads.queued", "Loads that wait because of the loadLimit", cacheLoads, CacheLoads::queued);
+    }
+
+    private void gauge(String name, String description, CacheLoads cacheLoads, ToDoubleFunction<CacheLoads> value) {
+        if (registry.find(name).tag("cache", cache).gauge() == null) {
+            Gauge.builder(name, cacheLoads, value)
+                    .description(description)
+                    .tag("cache", cache)
                     .register(registry);
         }
     }
@@ -73,6 +93,10 @@ final class CacheMeters {
         STAMPEDE_AVERTED,
         /** A loader was called without Redis, without a policy, or because another load took too long. */
         BYPASS,
+        /** A miss got the outcome of another caller's load, which was not stored. */
+        SHARED,
+        /** A miss was not loaded because of the policy's {@code loadLimit}. */
+        REJECTED,
         /** A value was neither stored nor read, since it may be private to one user. */
         WITHHELD,
         /** A loaded value was not stored, since the key was invalidated meanwhile or the lease had expired. */
@@ -89,7 +113,7 @@ final class CacheMeters {
         /** A value was refreshed before it expired. */
         REFRESH,
         REFRESH_FAILED,
-        /** A refresh was rejected, since too many were waiting. */
+        /** A refresh was rejected, since too many were waiting, or callers needed the loads. */
         REFRESH_REJECTED
     }
 

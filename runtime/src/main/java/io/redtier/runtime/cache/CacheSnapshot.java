@@ -10,6 +10,7 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
 import io.redtier.runtime.redis.RedisConnection;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * @param policy      its entry there
  * @param redis       the connection of its cluster
  * @param codec       writes and reads values
- * @param meters      where calls are counted
+ * @param origin      runs and counts its loads
  * @param hotKeys     counts the keys that are read
  * @param generations the current generation of the cache
  * @param tagging     gives values their tags, and checks them
@@ -51,7 +52,7 @@ record CacheSnapshot<T>(
         CacheEntry policy,
         RedisConnection redis,
         EntryCodec<T> codec,
-        CacheMeters meters,
+        Origin origin,
         HotKeys hotKeys,
         Generations generations,
         Tagging<T> tagging,
@@ -63,6 +64,10 @@ record CacheSnapshot<T>(
         long settledAt) {
     private static final Logger LOG = LoggerFactory.getLogger(CacheSnapshot.class);
     private static final String NOWHERE = "";
+
+    CacheMeters meters() {
+        return origin.meters();
+    }
 
     CacheStore store(String key) {
         return new CacheStore(
@@ -91,7 +96,7 @@ record CacheSnapshot<T>(
                 policy,
                 redis,
                 codec,
-                meters,
+                origin,
                 hotKeys,
                 generations,
                 viewTagging,
@@ -154,6 +159,13 @@ record CacheSnapshot<T>(
         return policy.stampedeProtection().lease();
     }
 
+    /** Returns how long a caller waits for the holder of a key's lease. */
+    Duration maxWait(String key, Caller caller) {
+        return origin.loads().mayBlockHolder(key, caller)
+                ? Duration.ZERO
+                : policy.stampedeProtection().maxWait();
+    }
+
     boolean isExclusive() {
         // Nobody should wait for a value that will not be stored.
         return policy.overBudget() == null
@@ -196,7 +208,7 @@ record CacheSnapshot<T>(
 
     /** Counts a hit in Redis. */
     Lookup<T> hit(Decoded<T> found) {
-        meters.count(found.value() == null ? Event.NEGATIVE_HIT : Event.HIT);
+        meters().count(found.value() == null ? Event.NEGATIVE_HIT : Event.HIT);
         return lookup(found);
     }
 
@@ -220,17 +232,17 @@ record CacheSnapshot<T>(
         if (entry == null) {
             return null;
         }
-        meters.count(Event.NEAR_HIT);
+        meters().count(Event.NEAR_HIT);
         return entry.hit();
     }
 
-    /** A stale value that the policy allows to serve while Redis is unavailable, counted; or null. */
+    /** A stale value that the policy allows to serve while Redis is unavailable or loads are rejected, counted; or null. */
     Lookup<T> stale(String key) {
         NearCache.Entry<T> entry = staleEntry(key);
         if (entry == null) {
             return null;
         }
-        meters.count(Event.STALE);
+        meters().count(Event.STALE);
         return new Lookup<>(entry.hit().value(), Lookup.Source.STALE);
     }
 

@@ -24,7 +24,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
     private final String name;
     private final EntryCodec<T> codec;
     private final PolicyStore policies;
-    private final CacheMeters meters;
+    private final Origin origin;
     private final CacheWorkers workers;
     private final Time time;
 
@@ -46,7 +46,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
         this.name = name;
         this.codec = codec;
         this.policies = policies;
-        this.meters = meters;
+        this.origin = Origin.of(name, workers, meters);
         this.workers = workers;
         this.time = time;
     }
@@ -61,6 +61,11 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
             return snapshot;
         }
         return active == absentIn ? null : update(active);
+    }
+
+    @Override
+    public Origin origin() {
+        return origin;
     }
 
     @Override
@@ -114,7 +119,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 policy,
                 redis,
                 codec,
-                meters,
+                origin,
                 policies.reports().hotKeys(name),
                 generations,
                 new Tagging<>(tagLog, null),

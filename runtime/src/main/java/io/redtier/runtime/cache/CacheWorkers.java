@@ -2,6 +2,8 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Time;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.tag.TagLogs;
@@ -41,6 +43,7 @@ public final class CacheWorkers implements AutoCloseable {
     private final ScheduledExecutorService renewals;
     private final Map<Place, InvalidationListener> listeners = new ConcurrentHashMap<>();
     private final Map<String, Generations> generations = new ConcurrentHashMap<>();
+    private final Map<String, CacheLoads> loads = new ConcurrentHashMap<>();
     private final NearCacheBudget nearCacheBudget = new NearCacheBudget();
 
     /**
@@ -62,6 +65,7 @@ public final class CacheWorkers implements AutoCloseable {
                 task -> DaemonThreads.create(task, "redtier-cache-load"));
         executor.allowCoreThreadTimeOut(true);
         this.loaders = executor;
+        policies.addListener(document -> loads.values().forEach(CacheLoads::policyChanged));
     }
 
     private record Place(String cluster, String keyPrefix) {}
@@ -73,6 +77,16 @@ public final class CacheWorkers implements AutoCloseable {
                 (key, known) -> known != null && known.isIn(redis)
                         ? known
                         : new Generations(redis, key, KeySchema.generationCopyKey(keyPrefix, cache)));
+    }
+
+    /** Returns the loads of a cache, which all its types and views share. */
+    CacheLoads loads(String cache) {
+        return loads.computeIfAbsent(
+                cache,
+                name -> new CacheLoads(name, () -> {
+                    PolicyDocument document = policies.current().document();
+                    return document == null ? null : document.caches().get(name);
+                }));
     }
 
     /** Logs once, and reports to the operator, why a cache does not keep values as they are. */

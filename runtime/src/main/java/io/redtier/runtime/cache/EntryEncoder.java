@@ -107,6 +107,12 @@ final class EntryEncoder {
         }
     }
 
+    /** Returns whether the caller gives a value a TTL that forbids caching it. */
+    static <T> boolean expiresImmediately(CacheSnapshot<T> cache, String key, T value) {
+        Duration own = ownTtl(cache, key, value);
+        return own != null && own.compareTo(MIN_TTL) < 0;
+    }
+
     /** Returns the TTL that the caller gives a value; null if it gives none, and zero if it fails. */
     private static <T> Duration ownTtl(CacheSnapshot<T> cache, String key, T value) {
         try {

@@ -5,13 +5,14 @@ import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.PolicyStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,8 @@ public final class LabeledCache {
     private final Refresher refresher = new Refresher(Runnable::run);
 
     private final PolicyCache<LabeledEntry> blocking;
-    private final AsyncCache<LabeledEntry> async;
+    private final AsyncPolicyCache<LabeledEntry> async;
+    private final GatedCalls gatedCalls;
 
     public LabeledCache(
             String name,
@@ -48,7 +50,8 @@ public final class LabeledCache {
         this.operations = operations;
         this.loads = new AsyncLoads(operations);
         this.blocking = new PolicyCache<>(name, null, withoutHits, snapshots, refresher, workers);
-        this.async = blocking.async(operations);
+        this.async = blocking.asyncView(operations);
+        this.gatedCalls = new GatedCalls(snapshots.origin(), operations);
     }
 
     /** Returns the cache for whole operations; it has no fields to read. */
@@ -59,6 +62,17 @@ public final class LabeledCache {
     /** Returns the cache for callers that must not block. Loaders run in threads of the library. */
     public AsyncCache<LabeledEntry> async() {
         return async;
+    }
+
+    /** Returns the way to run a method without stampede protection. */
+    public GatedCalls gatedCalls() {
+        return gatedCalls;
+    }
+
+    /** Returns the stale entry that the policy allows instead of a rejected load, or null. */
+    public Lookup<LabeledEntry> stale(String key) {
+        CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+        return snapshot == null ? null : snapshot.stale(key);
     }
 
     /** Returns whether the policy document names this cache. */
@@ -146,8 +160,12 @@ public final class LabeledCache {
     public CompletionStage<Lookup<LabeledEntry>> getInCallingThread(String key, AsyncCacheLoader<LabeledEntry> loader) {
         CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
         Lookup<LabeledEntry> near = snapshot == null ? null : snapshot.nearHit(key);
-        if (snapshot == null || near != null) {
-            return near == null ? bypass(key, loader) : CompletableFuture.completedFuture(near);
+        if (near != null) {
+            return CompletableFuture.completedFuture(near);
+        }
+        Caller caller = Caller.now();
+        if (snapshot == null) {
+            return load(Miss.uncached(snapshots.origin(), null, key, caller), loader);
         }
         LeasedLoad<LabeledEntry> load;
         CacheStore.MissAction action;
@@ -162,11 +180,13 @@ public final class LabeledCache {
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
             Lookup<LabeledEntry> stale = snapshot.stale(key);
-            return stale == null ? bypass(key, loader) : CompletableFuture.completedFuture(stale);
+            return stale == null
+                    ? load(Miss.uncached(snapshot.origin(), snapshot, key, caller), loader)
+                    : CompletableFuture.completedFuture(stale);
         }
         return switch (action) {
-            case LOAD_AND_STORE -> operations.run(() -> loads.load(load, loader));
-            case LOAD -> bypass(key, loader);
+            case LOAD_AND_STORE -> load(Miss.of(load, true, caller), loader);
+            case LOAD -> load(Miss.of(load, false, caller), loader);
             case WAIT, READ, READ_AGAIN -> async.get(key, loader);
         };
     }
@@ -180,27 +200,33 @@ public final class LabeledCache {
         if (left < 0) {
             return;
         }
+        Load load = Refresher.tryStart(snapshot, key);
+        boolean started = false;
         try {
-            LeasedLoad<LabeledEntry> load = LeasedLoad.of(snapshot, key);
-            if (load.store().takeLeaseToRefresh(load.owner(), snapshot.lease(), left)) {
-                Future<?> unused = loads.load(load, loader).whenComplete((loaded, failure) -> {
-                    if (failure == null) {
-                        meters.count(Event.REFRESH);
-                    } else {
-                        refresher.failed(snapshot, failure);
-                    }
-                });
+            LeasedLoad<LabeledEntry> lease = LeasedLoad.of(snapshot, key);
+            if (load != null && lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
+                started = true;
+                Future<?> unused = loads.lead(Miss.of(lease, true, Caller.now()), load, loader)
+                        .whenComplete((loaded, failure) -> {
+                            if (failure == null) {
+                                meters.count(Event.REFRESH);
+                            } else {
+                                refresher.failed(snapshot, failure);
+                            }
+                        });
             }
         } catch (RedisUnavailableException e) {
             refresher.failed(snapshot, e);
         } finally {
+            if (load != null && !started) {
+                load.abandon();
+            }
             refresher.end(key);
         }
     }
 
-    private CompletionStage<Lookup<LabeledEntry>> bypass(String key, AsyncCacheLoader<LabeledEntry> loader) {
-        countBypass();
-        return loader.load(key).thenApply(entry -> new Lookup<>(entry, Source.BYPASS));
+    private CompletionStage<Lookup<LabeledEntry>> load(Miss<LabeledEntry> miss, AsyncCacheLoader<LabeledEntry> loader) {
+        return operations.run(() -> async.load(miss, loader));
     }
 
     /** Begins a load that neither waits for others nor makes them wait. */
@@ -221,6 +247,10 @@ public final class LabeledCache {
 
     /** Counts an entry that was served. */
     public void countHit(Lookup<LabeledEntry> found) {
+        if (!found.isHit()) {
+            // It was counted as shared.
+            return;
+        }
         meters.count(
                 switch (found.source()) {
                     case NEAR_HIT -> Event.NEAR_HIT;

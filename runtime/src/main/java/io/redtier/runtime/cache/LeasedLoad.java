@@ -1,11 +1,8 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheLoader;
-import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
-import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
@@ -59,9 +56,8 @@ record LeasedLoad<T>(
      *
      * @throws RedisUnavailableException if Redis is
      */
-    Claim<T> claim() {
-        StampedeProtection protection = snapshot.policy().stampedeProtection();
-        long deadline = System.nanoTime() + protection.maxWait().toNanos();
+    Claim<T> claim(Duration maxWait) {
+        long deadline = System.nanoTime() + maxWait.toNanos();
         for (boolean waited = false; ; waited = true) {
             CacheStore.LeaseReply reply = tryAcquire();
             Decoded<T> found = snapshot.decode(store, reply.parts());
@@ -102,25 +98,6 @@ record LeasedLoad<T>(
                 snapshot.isExclusive(),
                 snapshot.generations().current(),
                 Long.MAX_VALUE);
-    }
-
-    /** Loads and stores the value under a granted lease. */
-    Lookup<T> load(CacheLoader<? extends T> loader) {
-        boolean done = false;
-        try {
-            long start = System.nanoTime();
-            T value = LoaderCalls.load(snapshot.name(), key, loader);
-            store(
-                    value,
-                    snapshot.meters().loaded(System.nanoTime() - start),
-                    snapshot.policy().ttl());
-            done = true;
-            return new Lookup<>(value, Lookup.Source.LOADED);
-        } finally {
-            if (!done) {
-                release();
-            }
-        }
     }
 
     /**

@@ -12,17 +12,17 @@ import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.CacheWriter;
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.WarmUpKeys;
 import io.redtier.runtime.async.AsyncOperations;
-import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.KeyLength;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,6 +81,10 @@ public final class PolicyCache<T> implements Cache<T> {
 
     /** The same cache for callers that hold no thread while they wait. */
     public AsyncCache<T> async(AsyncOperations operations) {
+        return asyncView(operations);
+    }
+
+    AsyncPolicyCache<T> asyncView(AsyncOperations operations) {
         return new AsyncPolicyCache<>(name, snapshots, refresher, meters, operations, workers.tagLogs());
     }
 
@@ -89,12 +93,23 @@ public final class PolicyCache<T> implements Cache<T> {
         KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
-            return bypass(key, loader);
+            return Miss.<T>uncached(snapshots.origin(), null, key, Caller.now()).load(loader);
         }
         Lookup<T> near = snapshot.nearHit(key);
         if (near != null) {
             return near;
         }
+        Caller caller = Caller.now();
+        Lookup<T> found = read(snapshot, key, loader, caller, snapshot.maxWait(key, caller));
+        while (found == null) {
+            found = read(snapshot, key, loader, caller, Duration.ZERO);
+        }
+        return found;
+    }
+
+    /** Returns null if the caller is to read again. */
+    private Lookup<T> read(
+            CacheSnapshot<T> snapshot, String key, CacheLoader<? extends T> loader, Caller caller, Duration maxWait) {
         CacheStore store = snapshot.store(key);
         LeasedLoad<T> load;
         LeasedLoad.Claim<T> claim;
@@ -107,17 +122,19 @@ public final class PolicyCache<T> implements Cache<T> {
                 return snapshot.hit(found);
             }
             load = LeasedLoad.of(snapshot, key);
-            claim = load.claim();
+            claim = load.claim(maxWait);
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
             Lookup<T> stale = snapshot.stale(key);
-            return stale == null ? bypass(key, loader) : stale;
+            return stale == null
+                    ? Miss.uncached(snapshot.origin(), snapshot, key, caller).load(loader)
+                    : stale;
         }
         if (claim.found() != null) {
             snapshot.keepNear(key, store, load.mark(), claim.found());
             return snapshot.hit(claim.found());
         }
-        return claim.granted() ? load.load(loader) : bypass(key, loader);
+        return Miss.of(load, claim.granted(), caller).load(loader);
     }
 
     @Override
@@ -153,7 +170,7 @@ public final class PolicyCache<T> implements Cache<T> {
     private Map<String, Lookup<T>> getBatch(List<String> keys, BulkCacheLoader<? extends T> loader) {
         CacheSnapshot<T> snapshot = snapshots.readable();
         return snapshot == null
-                ? BulkRead.bypass(name, meters, keys, loader)
+                ? BulkRead.bypass(snapshots.origin(), keys, loader)
                 : new BulkRead<>(snapshot, refresher, loader).getAll(keys);
     }
 
@@ -255,10 +272,5 @@ public final class PolicyCache<T> implements Cache<T> {
     public CacheExplanation explain(String key) {
         KeyLength.check("cache", name, key);
         return CacheExplainer.of(snapshots.require(), key);
-    }
-
-    private Lookup<T> bypass(String key, CacheLoader<? extends T> loader) {
-        meters.count(Event.BYPASS);
-        return new Lookup<>(LoaderCalls.load(name, key, loader), Source.BYPASS);
     }
 }

@@ -12,6 +12,9 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.load.CacheLoads;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.PipelinedCalls;
@@ -212,10 +215,64 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         if (snapshot == null) {
             return null;
         }
-        LeasedLoad<T> load = LeasedLoad.of(snapshot, key);
-        return load.store().takeLeaseToRefresh(load.owner(), snapshot.lease(), Long.MAX_VALUE)
-                ? new HeldLease<>(load, background, System.nanoTime())
-                : null;
+        LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
+        if (!background) {
+            return takeAnew(lease) ? new HeldLease<>(lease, false, System.nanoTime()) : null;
+        }
+        Load load = Refresher.tryStart(snapshot, key);
+        boolean granted = false;
+        try {
+            granted = load != null && takeAnew(lease);
+            return granted ? ClaimedLease.of(Miss.of(lease, true, Caller.now()), load, true, () -> {}) : null;
+        } finally {
+            if (load != null && !granted) {
+                load.abandon();
+            }
+        }
+    }
+
+    private static boolean takeAnew(LeasedLoad<?> lease) {
+        return lease.store().takeLeaseToRefresh(lease.owner(), lease.snapshot().lease(), Long.MAX_VALUE);
+    }
+
+    /** Returns where a caller of {@link #claim} waits for its turn to load. */
+    public CacheLoads loads() {
+        return snapshots.origin().loads();
+    }
+
+    /** Releases a lease under which nothing was loaded, so that it does not count as a load. */
+    public static void releaseUnused(CacheLease<?> lease) {
+        if (lease instanceof HeldLease<?> held) {
+            held.load().release();
+        } else {
+            lease.release();
+        }
+    }
+
+    /** Returns whether this process knows that the cache was purged since a lease was claimed. */
+    public static boolean isPurged(CacheLease<?> lease) {
+        return lease instanceof HeldLease<?> held
+                && held.load().version().generation()
+                        < held.load().snapshot().generations().current();
+    }
+
+    /** Returns the stale value that the policy allows instead of a rejected load, or null. */
+    public Found<T> findStale(String key) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        NearCache.Entry<T> stale = snapshot == null ? null : snapshot.staleEntry(key);
+        return stale == null || stale.hit().value() == null
+                ? null
+                : new Found<>(stale.hit().value(), Lookup.Source.STALE, false);
+    }
+
+    /** Counts a miss that got the outcome of another caller's load, which was not stored. */
+    public void shared() {
+        meters.count(Event.SHARED);
+    }
+
+    /** Counts a miss that the {@code loadLimit} kept from loading. */
+    public void rejected() {
+        meters.count(Event.REJECTED);
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.load.CacheLoads;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -69,18 +72,37 @@ final class Refresher {
     }
 
     private <T> void refresh(CacheSnapshot<T> snapshot, String key, long left, CacheLoader<? extends T> loader) {
+        Load load = tryStart(snapshot, key);
+        if (load == null) {
+            end(key);
+            return;
+        }
         try {
-            LeasedLoad<T> load = LeasedLoad.of(snapshot, key);
-            if (load.store().takeLeaseToRefresh(load.owner(), snapshot.lease(), left)) {
-                load.load(loader);
+            LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
+            if (lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
+                Miss.of(lease, true, Caller.now()).lead(load, loader);
                 snapshot.meters().count(Event.REFRESH);
             }
             warned.set(false);
         } catch (RuntimeException e) {
             failed(snapshot, e);
         } finally {
+            load.abandon();
             end(key);
         }
+    }
+
+    /** Returns the load of a refresh; null if it gives way to callers. */
+    static Load tryStart(CacheSnapshot<?> snapshot, String key) {
+        CacheLoads loads = snapshot.origin().loads();
+        if (loads.isRunning(key)) {
+            return null;
+        }
+        Load load = loads.tryRefresh(key);
+        if (load == null) {
+            snapshot.meters().count(Event.REFRESH_REJECTED);
+        }
+        return load;
     }
 
     void failed(CacheSnapshot<?> snapshot, Throwable cause) {

@@ -18,6 +18,8 @@ interface SnapshotSource<T> {
      */
     CacheSnapshot<T> require();
 
+    Origin origin();
+
     /** As {@link #current}, but null if the cache is suspended: then reads bypass it. */
     default CacheSnapshot<T> readable() {
         CacheSnapshot<T> snapshot = current();
@@ -42,6 +44,11 @@ interface SnapshotSource<T> {
         public CacheSnapshot<V> current() {
             CacheSnapshot<V> snapshot = source.current();
             return snapshot == null ? null : adapter.apply(snapshot);
+        }
+
+        @Override
+        public Origin origin() {
+            return source.origin();
         }
 
         @Override

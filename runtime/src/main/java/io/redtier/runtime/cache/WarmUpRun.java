@@ -7,11 +7,13 @@ import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.WarmUp.Outcome;
 import io.redtier.runtime.WarmUpKeys;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.load.Load;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -92,7 +94,16 @@ record WarmUpRun<T>(
     private WarmUp fill(int limit) throws Exception {
         Collection<String> top = keys.top(limit);
         List<String> chosen = top.stream().limit(limit).toList();
-        Collection<Lookup<T>> lookups = cache.getAll(chosen, loader).values();
+        List<Lookup<T>> lookups = new ArrayList<>();
+        for (List<String> batch : BatchSizer.split(chosen.stream().distinct().toList())) {
+            // The read borrows this slot, and so holds no leases while it waits for callers.
+            Load idle = snapshots.origin().loads().awaitIdle();
+            try {
+                lookups.addAll(idle.call(() -> cache.getAll(batch, loader)).values());
+            } finally {
+                idle.abandon();
+            }
+        }
         int present = (int) lookups.stream().filter(Lookup::isHit).count();
         int loaded = (int) lookups.stream()
                 .filter(lookup -> lookup.source() == Lookup.Source.LOADED)

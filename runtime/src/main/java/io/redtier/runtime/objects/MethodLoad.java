@@ -4,6 +4,7 @@ import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.cache.LabeledEntry;
 import io.redtier.runtime.key.CacheKey;
+import io.redtier.runtime.load.Caller;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +45,7 @@ final class MethodLoad {
 
     /** @param mayBlock whether the calling thread may wait for Redis, so that the method can start in it */
     CompletionStage<Lookup<Object>> getAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
+        Caller caller = Caller.now();
         CompletionStage<Lookup<Object>> first = attemptAsync(method, mayBlock);
         // If the first attempt had to wait, another thread continues here.
         boolean stillInCaller = mayBlock && first.toCompletableFuture().isDone();
@@ -51,7 +53,7 @@ final class MethodLoad {
                         ? CompletableFuture.completedFuture(found)
                         : invalidate(stillInCaller).thenCompose(done -> attemptAsync(method, stillInCaller)))
                 .thenCompose(found -> found == null
-                        ? method.get().thenApply(MethodLoad::bypass)
+                        ? entries.redis().gatedCalls().callAsync(caller, method).thenApply(MethodLoad::bypass)
                         : CompletableFuture.completedFuture(found));
     }
 
@@ -76,7 +78,7 @@ final class MethodLoad {
 
     private Lookup<Object> outcome(Lookup<LabeledEntry> found) {
         // A refresh runs the method although an entry was found.
-        Lookup<Object> served = found.isHit() ? entries.serve(key, found) : null;
+        Lookup<Object> served = found.isHit() || result == null ? entries.serve(key, found) : null;
         return result == null ? served : result;
     }
 }

@@ -1,13 +1,15 @@
 package io.redtier.runtime.objects;
 
 import io.redtier.runtime.CacheLoadException;
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.cache.ExclusiveEntry;
 import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.cache.LabeledEntry;
-import io.redtier.runtime.cache.SharedLoad;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.LoadContext;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Callable;
@@ -91,51 +93,31 @@ public sealed class ObjectCache permits TracedObjectCache {
         });
     }
 
-    /** Begins a cached call without stampede protection. A hit takes one round trip, a miss two. */
+    /**
+     * Begins a cached call without stampede protection. A hit takes one round trip, a miss two.
+     *
+     * @throws LoadRejectedException if the cache's {@code loadLimit} keeps the method from running
+     */
     public Read read(Object key) {
-        CacheKey stable = entries.key(key);
-        if (stable == null) {
-            return readWithoutRedis(key);
-        }
-        Lookup<Object> hit = entries.serve(stable, redis.find(stable.text()));
-        if (hit != null) {
-            return Read.of(hit);
-        }
-        // The lease comes first: a change that is recorded later deletes it.
-        SharedLoad load = redis.beginLoad(stable.text());
-        return afterMiss(stable, load, changes.find(stable));
+        return splitRead(key).read();
     }
 
     /** As {@link #read}, without blocking. */
     public CompletableFuture<Read> readAsync(Object key) {
-        CacheKey stable = entries.key(key);
-        if (stable == null) {
-            return CompletableFuture.completedFuture(readWithoutRedis(key));
-        }
-        return redis.findAsync(stable.text()).thenCompose(found -> {
-            Lookup<Object> hit = entries.serve(stable, found);
-            return hit != null
-                    ? CompletableFuture.completedFuture(Read.of(hit))
-                    : redis.beginLoadAsync(stable.text()).thenCompose(load -> pendingAsync(stable)
-                            .thenApply(change -> afterMiss(stable, load, change)));
-        });
+        return readAsync(key, false);
     }
 
-    private Read afterMiss(CacheKey key, SharedLoad load, Lookup<Object> pending) {
-        if (!load.mayStore()) {
-            return Read.of(pending);
-        }
-        if (pending != null) {
-            load.store(entries.encode(key, pending.value()));
-            return Read.of(pending);
-        }
-        return new Read(
-                null,
-                value -> {
-                    LabeledEntry entry = entries.encode(key, value);
-                    return () -> load.store(entry);
-                },
-                load::abandon);
+    /**
+     * As {@link #read}, for a method that returns a stage.
+     *
+     * @param mayBlock whether the calling thread may wait for Redis. It never waits for the {@code loadLimit}
+     */
+    public CompletableFuture<Read> readAsync(Object key, boolean mayBlock) {
+        return splitRead(key).readAsync(mayBlock);
+    }
+
+    private SplitRead splitRead(Object key) {
+        return new SplitRead(entries, changes, entries.key(key), () -> readWithoutRedis(key), this::pendingAsync);
     }
 
     private CompletableFuture<Lookup<Object>> pendingAsync(CacheKey key) {
@@ -153,7 +135,8 @@ public sealed class ObjectCache permits TracedObjectCache {
         return new Read(
                 fallback.find(key, entries.codec().declared()),
                 value -> () -> store.accept(value, entries.localTtl(value)),
-                Read.NOTHING);
+                Read.NOTHING,
+                null);
     }
 
     private boolean isLocal() {
@@ -173,20 +156,21 @@ public sealed class ObjectCache permits TracedObjectCache {
         CacheKey stable = entries.key(key);
         if (stable == null) {
             Read read = readWithoutRedis(key);
-            return read.hit() == null ? stored(read, call(method)) : read.hit();
+            return read.hit() == null ? stored(read, redis.gatedCalls().call(() -> call(method))) : read.hit();
         }
         Callable<Object> newest = () -> {
             Lookup<Object> pending = changes.find(stable);
             return pending == null ? method.call() : pending.value();
         };
-        return new MethodLoad(entries, stable).get(newest, () -> call(newest));
+        return new MethodLoad(entries, stable)
+                .get(newest, () -> redis.gatedCalls().call(() -> call(newest)));
     }
 
     /**
      * As {@link #get}, for a method that returns a stage.
      *
      * @param mayBlock whether the calling thread may wait for Redis. If so, the method starts in it, unless the call has
-     * timed out waiting for another load; else it starts in a thread of the library
+     * waited for another load; else it starts in a thread of the library
      */
     public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> method, boolean mayBlock) {
         return lookUpAsync(key, method, mayBlock).thenApply(Lookup::value);
@@ -198,13 +182,15 @@ public sealed class ObjectCache permits TracedObjectCache {
         if (stable == null) {
             Read read = readWithoutRedis(key);
             return read.hit() == null
-                    ? method.get().thenApply(value -> stored(read, value))
+                    ? redis.gatedCalls().callAsync(Caller.now(), method).thenApply(value -> stored(read, value))
                     : CompletableFuture.completedFuture(read.hit());
         }
-        Supplier<CompletionStage<Object>> newest =
-                () -> (mayBlock ? CompletableFuture.completedFuture(changes.find(stable)) : pendingAsync(stable))
-                        .thenCompose(pending ->
-                                pending == null ? method.get() : CompletableFuture.completedFuture(pending.value()));
+        Supplier<CompletionStage<Object>> newest = () -> {
+            Supplier<CompletionStage<Object>> origin = LoadContext.carry(method);
+            return (mayBlock ? CompletableFuture.completedFuture(changes.find(stable)) : pendingAsync(stable))
+                    .thenCompose(pending ->
+                            pending == null ? origin.get() : CompletableFuture.completedFuture(pending.value()));
+        };
         return new MethodLoad(entries, stable).getAsync(newest, mayBlock);
     }
 

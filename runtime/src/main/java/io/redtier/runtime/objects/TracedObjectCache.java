@@ -56,12 +56,12 @@ final class TracedObjectCache extends ObjectCache {
     }
 
     @Override
-    public CompletableFuture<Read> readAsync(Object key) {
+    public CompletableFuture<Read> readAsync(Object key, boolean mayBlock) {
         TraceSpan caller = tracing.current();
         return TracedCalls.callAsync(
                 caller,
                 startRead(caller),
-                () -> super.readAsync(key),
+                () -> super.readAsync(key, mayBlock),
                 read -> timingLoad(caller, read),
                 TracedObjectCache::describe,
                 Read::abandon);
@@ -89,7 +89,8 @@ final class TracedObjectCache extends ObjectCache {
                 () -> {
                     end.run();
                     read.abandon();
-                });
+                },
+                read.load());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.redtier.runtime.policy;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Measurement;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Meter.Type;
@@ -23,7 +24,7 @@ public final class RecentCounts {
     private static final long STEP = Duration.ofSeconds(9).toNanos();
 
     private static final Set<String> HITS = Set.of("hit", "negative_hit", "near_hit", "stale");
-    private static final Set<String> MISSES = Set.of("load", "bulk_miss", "bypass");
+    private static final Set<String> MISSES = Set.of("load", "bulk_miss", "bypass", "shared", "rejected");
 
     private final MeterRegistry registry;
     private final LongSupplier nanoTime;
@@ -64,7 +65,11 @@ public final class RecentCounts {
                             MISSES.contains(result) ? gain : result.equals("refresh") ? -gain : 0,
                             result.equals("load") ? gain : 0,
                             result.equals("stampede_averted") ? gain : 0,
-                            result.equals("withheld") ? gain : 0),
+                            result.equals("withheld") ? gain : 0,
+                            Map.of(),
+                            0,
+                            result.equals("shared") ? gain : 0,
+                            result.equals("rejected") ? gain : 0),
                     CacheCounts::plus);
         });
         // Loads of a refresh follow no miss; a refresh under way is not counted yet.
@@ -74,8 +79,17 @@ public final class RecentCounts {
                 counts.loads(),
                 counts.stampedesAverted(),
                 counts.withheld(),
-                hotKeys(name).top()));
+                hotKeys(name).top(),
+                loadsInFlight(name),
+                counts.sharedLoads(),
+                counts.rejectedLoads()));
         return caches;
+    }
+
+    private long loadsInFlight(String cache) {
+        Gauge running =
+                registry.find("redtier.cache.loads.running").tag("cache", cache).gauge();
+        return running == null ? 0 : Math.round(running.value());
     }
 
     /** By name. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.GrpcRejection;
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitProblem;
@@ -54,7 +55,20 @@ public record ProblemDocument(
         if (failure instanceof LockNotAcquiredException) {
             return Optional.of(locked(failure.getMessage()));
         }
+        if (failure instanceof LoadRejectedException) {
+            return Optional.of(loadRejected("the service is busy; try again in 1 s"));
+        }
         return failure instanceof RedisUnavailableException ? Optional.of(unavailable()) : Optional.empty();
+    }
+
+    /** Returns the response to a request that a cache's {@code loadLimit} keeps from the origin. */
+    public static ProblemDocument loadRejected(String detail) {
+        return new ProblemDocument("load-rejected", "Too many loads", 503, detail).withRetryAfter(1);
+    }
+
+    /** Returns the response to a request that has shared two loads, which both failed. */
+    public static ProblemDocument loadFailed(int status, String detail) {
+        return new ProblemDocument("load-failed", "Load failed", status, detail).withRetryAfter(1);
     }
 
     public static ProblemDocument locked(String detail) {

@@ -8,12 +8,14 @@ import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.load.LoadContext;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Does what a {@link WriteBehindCache} does, for callers that hold no thread while they wait. Where changes are written
@@ -44,11 +46,12 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
     }
 
     private CompletionStage<T> load(List<Site> sites, String key, AsyncCacheLoader<? extends T> loader) {
+        Supplier<CompletionStage<T>> origin =
+                LoadContext.carry(() -> loader.load(key).thenApply(value -> value));
         return CompletableFuture.supplyAsync(
                         () -> pendingWrites.serve(changes.waiting(sites, key)), operations.callbacks())
-                .thenCompose(waiting -> waiting == null
-                        ? loader.load(key).thenApply(value -> value)
-                        : CompletableFuture.completedFuture(waiting.value()));
+                .thenCompose(
+                        waiting -> waiting == null ? origin.get() : CompletableFuture.completedFuture(waiting.value()));
     }
 
     @Override

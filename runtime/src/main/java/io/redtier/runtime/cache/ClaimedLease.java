@@ -1,0 +1,96 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.CacheLease;
+import io.redtier.runtime.load.Load;
+import java.time.Duration;
+import java.util.Collection;
+
+/** The lease of a caller that runs a load itself. Its end passes the outcome to the callers that wait in this process. Thread-safe. */
+public final class ClaimedLease<T> implements CacheLease<T> {
+
+    private final Miss<T> miss;
+    private final Load load;
+    private final CacheLease<T> inRedis;
+    private final Runnable onEnd;
+
+    private ClaimedLease(Miss<T> miss, Load load, CacheLease<T> inRedis, Runnable onEnd) {
+        this.miss = miss;
+        this.load = load;
+        this.inRedis = inRedis;
+        this.onEnd = onEnd;
+    }
+
+    /** @param background whether no caller waits for the value, so that the load counts as a refresh */
+    static <T> ClaimedLease<T> of(Miss<T> miss, Load load, boolean background, Runnable onEnd) {
+        load.expireAfterLease();
+        if (!miss.granted()) {
+            miss.origin().meters().count(CacheMeters.Event.BYPASS);
+            return new ClaimedLease<>(miss, load, null, onEnd);
+        }
+        return new ClaimedLease<>(
+                miss, load, new PolicySteps.HeldLease<>(miss.lease(), background, System.nanoTime()), onEnd);
+    }
+
+    /** Returns whether only this process knows the lease, so that the value is not stored. */
+    public boolean isLocal() {
+        return inRedis == null;
+    }
+
+    @Override
+    public boolean store(T value, Duration atMost) {
+        load.freeSlot();
+        try {
+            boolean stored = inRedis != null && inRedis.store(value, atMost);
+            miss.share(load, value, stored);
+            return stored;
+        } finally {
+            load.abandon();
+            onEnd.run();
+        }
+    }
+
+    @Override
+    public boolean storeAt(String key, T value, Duration kept) {
+        return inRedis != null && inRedis.storeAt(key, value, kept);
+    }
+
+    @Override
+    public void release() {
+        end(load::abandon);
+    }
+
+    /** As {@link #release}, for a load that failed. Callers that have shared two failed loads get this failure. */
+    public void fail(RuntimeException cause) {
+        end(() -> load.fail(cause));
+    }
+
+    /** As {@link #release}, for a value that cannot be passed on. The waiting callers then run their own loads. */
+    public void releaseUnshared() {
+        end(() -> {
+            load.stopSharing();
+            load.abandon();
+        });
+    }
+
+    private void end(Runnable outcome) {
+        load.freeSlot();
+        try {
+            if (inRedis != null) {
+                inRedis.release();
+            }
+        } finally {
+            outcome.run();
+            onEnd.run();
+        }
+    }
+
+    @Override
+    public CacheLease<T> tagged(Collection<String> tags) {
+        return inRedis == null ? this : new ClaimedLease<>(miss, load, inRedis.tagged(tags), onEnd);
+    }
+
+    @Override
+    public boolean isInvalidated(Collection<String> tags) {
+        return inRedis != null && inRedis.isInvalidated(tags);
+    }
+}
