@@ -8,6 +8,7 @@ import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.resteasy.reactive.spi.ContainerRequestFilterBuildItem;
 import io.quarkus.resteasy.reactive.spi.ContainerResponseFilterBuildItem;
 import io.quarkus.resteasy.reactive.spi.ExceptionMapperBuildItem;
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.RedisUnavailableException;
@@ -43,6 +44,7 @@ class RestProcessor {
                 .build());
         mappers.produce(mapper("RateLimitedMapper", RateLimitedException.class));
         mappers.produce(mapper("LockNotAcquiredMapper", LockNotAcquiredException.class));
+        mappers.produce(mapper("LoadRejectedMapper", LoadRejectedException.class));
         mappers.produce(mapper("RedisUnavailableMapper", RedisUnavailableException.class));
     }
 

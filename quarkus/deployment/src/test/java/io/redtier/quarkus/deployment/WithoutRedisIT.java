@@ -103,6 +103,27 @@ class WithoutRedisIT {
         }
     }
 
+    @Test
+    @Order(3)
+    void aRejectedLoadGetsStatus503() throws IOException {
+        String bounded = policies()
+                .replace("\"generation\": 4", "\"generation\": 20")
+                .replace("\"products\": {", "\"prices\": {\"loadLimit\": {\"maxConcurrent\": 1, \"maxQueued\": 0}, ");
+        Files.move(
+                Files.writeString(policies.resolve("next"), bounded),
+                policies.resolve("policies.json"),
+                StandardCopyOption.ATOMIC_MOVE);
+        await().atMost(Duration.ofSeconds(60)).until(() -> redtier.generation() == 20);
+
+        redtier.cache("prices", Object.class).get("slow", key -> given().get("/price")
+                .then()
+                .statusCode(503)
+                .header("Retry-After", "1")
+                .extract()
+                .asString());
+        given().get("/price").then().statusCode(200);
+    }
+
     private void goesOn() {
         int before = shop.loads.get();
         shop.products("a");

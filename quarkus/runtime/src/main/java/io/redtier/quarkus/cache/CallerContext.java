@@ -1,5 +1,6 @@
 package io.redtier.quarkus.cache;
 
+import io.redtier.runtime.load.LoadContext;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -26,7 +27,9 @@ final class CallerContext {
                 return call.subscribeAsCompletionStage();
             }
             CompletableFuture<Object> result = new CompletableFuture<>();
-            context.runOnContext(unused -> call.subscribe().with(result::complete, result::completeExceptionally));
+            Supplier<?> start =
+                    LoadContext.carry(() -> call.subscribe().with(result::complete, result::completeExceptionally));
+            context.runOnContext(unused -> start.get());
             return result;
         };
     }

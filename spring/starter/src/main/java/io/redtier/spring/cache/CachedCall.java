@@ -4,6 +4,7 @@ import io.redtier.runtime.objects.ObjectCache;
 import io.redtier.runtime.objects.Read;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * A cache for one call of a {@code @Cacheable} method. Spring reads, runs the method and puts in separate steps; this class
@@ -15,13 +16,21 @@ final class CachedCall extends PolicyCache {
     /** The next cache of the same annotation; null if there is none. */
     private volatile CachedCall next;
 
+    /** The previous read of the same call, of any annotation; null if there is none. */
+    private volatile CachedCall earlier;
+
+    /** Whether Redtier's interceptor calls {@link #end}. AspectJ weaving does not. */
+    private volatile boolean intercepted;
+
+    private volatile boolean ended;
+
     CachedCall(String name, RedtierCacheManager manager, ObjectCache objects, boolean transactionAware) {
         super(name, manager, objects, transactionAware);
     }
 
     @Override
     public ValueWrapper get(Object key) {
-        return remembered(objects().read(SpringKeys.of(key)));
+        return remembered(call(() -> objects().read(SpringKeys.of(key))));
     }
 
     /** Spring runs the method where this future completes, so a thread that may block does the lookup itself. */
@@ -39,14 +48,36 @@ final class CachedCall extends PolicyCache {
     }
 
     private CompletableFuture<ValueWrapper> lookUp(Object key) {
-        return CallingThread.mayBlock()
-                ? asFuture(() -> CompletableFuture.completedFuture(get(key)))
-                : objects().readAsync(SpringKeys.of(key)).thenApply(this::remembered);
+        return asFuture(() -> call(() -> objects().readAsync(SpringKeys.of(key), CallingThread.mayBlock()))
+                .thenApply(this::remembered));
+    }
+
+    void follow(CachedCall other) {
+        intercepted = true;
+        earlier = other;
     }
 
     private ValueWrapper remembered(Read read) {
-        miss.set(read.hit() == null ? read : null);
+        if (!intercepted) {
+            // A method that fails would keep its slot for ever.
+            read.freeSlot();
+        }
+        Read replaced = miss.getAndSet(read.hit() == null ? read : null);
+        if (replaced != null) {
+            replaced.abandon();
+        }
+        if (ended) {
+            // The caller has canceled while the read waited.
+            end();
+        }
         return wrapped(read.hit());
+    }
+
+    /** Runs the method or a further read, which then uses the slots of the call's misses instead of waiting for them. */
+    <R> R call(Supplier<R> work) {
+        Read read = miss.get();
+        Supplier<R> own = read == null ? work : () -> read.call(work);
+        return earlier == null ? own.get() : earlier.call(own);
     }
 
     @Override
@@ -59,6 +90,7 @@ final class CachedCall extends PolicyCache {
 
     /** Ends a miss whose result was not put: the method has failed, {@code unless} applies, or another cache had a hit. */
     void end() {
+        ended = true;
         Read read = miss.getAndSet(null);
         if (read != null) {
             read.abandon();

@@ -34,7 +34,11 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
 
     /** Takes over the configuration of the standard interceptor, without creating its beans early. */
     RedtierCacheInterceptor(CacheInterceptor standard) {
-        configure(standard::getErrorHandler, standard::getKeyGenerator, standard::getCacheResolver, null);
+        configure(
+                () -> new RejectingErrorHandler(standard.getErrorHandler()),
+                standard::getKeyGenerator,
+                standard::getCacheResolver,
+                null);
         setCacheOperationSource(standard.getCacheOperationSource());
     }
 
@@ -46,6 +50,7 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
         CachedCall previous = null;
         for (Cache cache : caches) {
             if (reads != null && cache instanceof CachedCall read) {
+                read.follow(reads.isEmpty() ? null : reads.get(reads.size() - 1));
                 reads.add(read);
                 if (previous != null) {
                     previous.precede(read);
@@ -63,7 +68,7 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
         READS.set(reads);
         Object result;
         try {
-            result = super.execute(invoker, target, method, arguments);
+            result = super.execute(() -> invoke(invoker, reads), target, method, arguments);
         } catch (RuntimeException | Error e) {
             end(reads);
             throw e;
@@ -71,6 +76,10 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
             READS.set(outer);
         }
         return reads.isEmpty() ? result : endingAfter(result, method, () -> end(reads));
+    }
+
+    private static Object invoke(CacheOperationInvoker invoker, List<CachedCall> reads) {
+        return reads.isEmpty() ? invoker.invoke() : reads.get(reads.size() - 1).call(invoker::invoke);
     }
 
     private static void end(List<CachedCall> reads) {

@@ -1,5 +1,6 @@
 package io.redtier.spring.http;
 
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
 import java.lang.reflect.Method;
@@ -31,9 +32,11 @@ public final class ApplicationHandlers {
                 .toList());
     }
 
-    /** Returns whether a failure is a rejection by a limit or a lock. */
+    /** Returns whether a failure is a rejection by a limit, a lock or a cache's load limit. */
     public static boolean isRejection(Throwable failure) {
-        return failure instanceof RateLimitedException || failure instanceof LockNotAcquiredException;
+        return failure instanceof RateLimitedException
+                || failure instanceof LockNotAcquiredException
+                || failure instanceof LoadRejectedException;
     }
 
     /**

@@ -8,7 +8,7 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Answers 429 and 409 before a catch-all exception handler of the application can answer 500. */
+/** Answers 429, 409 and 503 before a catch-all exception handler of the application can answer 500. */
 record RejectionResolver(ApplicationHandlers handlers, RefusalResolver answers)
         implements HandlerExceptionResolver, Ordered {
     /** The resolver of {@code @ExceptionHandler} methods has order 0. */

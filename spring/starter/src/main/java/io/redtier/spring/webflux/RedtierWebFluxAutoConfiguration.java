@@ -50,4 +50,9 @@ public class RedtierWebFluxAutoConfiguration {
     RejectionAdvice.OfLocks redtierLockAdvice(ApplicationContext context) {
         return new RejectionAdvice.OfLocks(new ApplicationHandlers(context));
     }
+
+    @Bean
+    RejectionAdvice.OfLoads redtierLoadAdvice(ApplicationContext context) {
+        return new RejectionAdvice.OfLoads(new ApplicationHandlers(context));
+    }
 }

@@ -1,5 +1,6 @@
 package io.redtier.spring.webflux;
 
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.spring.http.ApplicationHandlers;
@@ -10,7 +11,7 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /**
- * Answers 429 and 409 before a catch-all advice of the application can answer 500. It comes last instead if an advice
+ * Answers 429, 409 and 503 before a catch-all advice of the application can answer 500. It comes last instead if an advice
  * handles that exception on purpose.
  */
 abstract class RejectionAdvice implements Ordered {
@@ -54,6 +55,18 @@ abstract class RejectionAdvice implements Ordered {
 
         @ExceptionHandler
         ResponseEntity<byte[]> locked(LockNotAcquiredException failure) {
+            return answer(failure);
+        }
+    }
+
+    @ControllerAdvice
+    static final class OfLoads extends RejectionAdvice {
+        OfLoads(ApplicationHandlers handlers) {
+            super(handlers, LoadRejectedException.class);
+        }
+
+        @ExceptionHandler
+        ResponseEntity<byte[]> busy(LoadRejectedException failure) {
             return answer(failure);
         }
     }
