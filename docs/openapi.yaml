@@ -160,6 +160,8 @@ paths:
       operationId: releaseLease
       tags: [caches]
       summary: Ends a lease without a value, so that another caller may load it.
+      parameters:
+        - {name: failed, in: query, description: "Whether the load has failed. Callers that have shared two failed loads get status 503.", schema: {type: boolean, default: false}}
       responses:
         "204": {description: The lease has ended.}
         "400": {$ref: "#/components/responses/BadRequest"}

@@ -163,10 +163,13 @@ class LocalApiCachesIT {
     }
 
     @Test
-    void aCallerThatWaitedTooLongGetsNoLease() {
-        lease("caches/impatient/keys/1");
+    void aCallerThatWaitedTooLongGetsALeaseThatStoresNothing() {
+        assertThat(world.java.cacheSteps("impatient", Product.class).claim("1").lease())
+                .isNotNull();
 
-        assertThat(world.call("GET", "caches/impatient/keys/1").body()).isEqualTo("{\"status\":\"bypass\"}");
+        String path = "caches/impatient/keys/1";
+        assertThat(world.call("PUT", path + "?lease=" + lease(path), "1").get("stored"))
+                .isEqualTo("false");
     }
 
     /** Each read would wait for 100 s if the lease before it were stuck. */

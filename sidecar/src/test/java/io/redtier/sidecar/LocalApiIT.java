@@ -258,7 +258,7 @@ class LocalApiIT {
             assertThat(down.call("POST", "queues/mails/jobs", "1").json().getMap())
                     .containsEntry("type", "urn:redtier:problem:unavailable")
                     .containsEntry("retryAfterSeconds", 1);
-            assertThat(down.call("GET", "caches/products/keys/1").get("status")).isEqualTo("bypass");
+            assertThat(down.call("GET", "caches/products/keys/1").get("status")).isEqualTo("miss");
             assertThat(down.call("GET", "caches/products/keys/1?lease=false").get("status"))
                     .isEqualTo("bypass");
             assertThat(down.call("GET", "caches/strict/keys/1").problem()).isEqualTo("503 unavailable");

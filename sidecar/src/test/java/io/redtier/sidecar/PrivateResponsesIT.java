@@ -9,8 +9,12 @@ import io.redtier.runtime.document.HttpCaching;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,39 @@ class PrivateResponsesIT {
         assertThat(status(world.get("/c/me", BOB))).isEqualTo("redtier; fwd=miss; detail=cookie");
         assertThat(world.management("/metrics"))
                 .containsPattern("redtier_cache_calls_total\\{cache=\"pages\",result=\"withheld\"\\} [1-9]");
+    }
+
+    @Test
+    void responsesToRequestsWithCookiesAreNotSharedAcrossAnOutage(@TempDir Path directory) throws Exception {
+        ExecutorService clients = Executors.newFixedThreadPool(20);
+        try (CachingWorld failing = new CachingWorld(directory, Map.of("pages", cache("/c/**")))) {
+            List<String> paths = List.of("/c/plain", "/c/varied");
+            paths.forEach(path -> failing.origin.answer(
+                    path,
+                    request -> failing.origin.after(20, () -> {
+                        if (path.equals("/c/varied")) {
+                            request.response().putHeader("Vary", "Cookie");
+                        }
+                        request.response().end("you are " + request.getHeader("Cookie"));
+                    })));
+            List<Future<?>> answered = new ArrayList<>();
+            for (int i = 0; i < 400; i++) {
+                String[] user = List.of(ANN, BOB, new String[0]).get(i % 3);
+                String path = paths.get(i % 2);
+                answered.add(
+                        clients.submit(() -> assertThat(failing.get(path, user).body())
+                                .isEqualTo("you are " + (user.length == 0 ? null : user[1]))));
+                if (i == 100) {
+                    answered.add(clients.submit(failing.redis::close));
+                }
+            }
+            for (Future<?> answer : answered) {
+                answer.get();
+            }
+            assertThat(failing.management("/metrics")).containsPattern("result=\"shared\"\\} [1-9]");
+        } finally {
+            clients.shutdownNow();
+        }
     }
 
     @Test

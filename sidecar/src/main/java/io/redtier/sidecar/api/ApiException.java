@@ -1,6 +1,7 @@
 package io.redtier.sidecar.api;
 
 import io.redtier.runtime.JobLostException;
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.LockNotReplicatedException;
 import io.redtier.runtime.RedisUnavailableException;
@@ -52,6 +53,12 @@ final class ApiException extends RuntimeException {
                 shared.name(), shared.title(), shared.status(), detail, shared.members(), shared.headers()));
     }
 
+    static ApiException loadFailed(String cache) {
+        return new ApiException(ProblemDocument.loadFailed(
+                503,
+                "two loads of this key of cache \"" + cache + "\" have failed while the call waited; try again later"));
+    }
+
     static ApiException unknownName(String detail) {
         return new ApiException("unknown-name", "Unknown name", 404, detail);
     }
@@ -86,6 +93,8 @@ final class ApiException extends RuntimeException {
             return jobLost(detail);
         } else if (failure instanceof LockNotReplicatedException) {
             return temporary("not-replicated", "Lock not replicated", detail);
+        } else if (failure instanceof LoadRejectedException) {
+            return new ApiException(ProblemDocument.loadRejected(detail));
         } else if (failure instanceof RedisUnavailableException) {
             return redisUnavailable(detail);
         } else if (failure instanceof WriteBehindFullException || failure instanceof RejectedExecutionException) {

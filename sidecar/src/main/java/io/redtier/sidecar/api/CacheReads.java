@@ -9,6 +9,7 @@ import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.sidecar.http.RequestBatcher;
 import io.vertx.core.Vertx;
@@ -191,8 +192,10 @@ final class CacheReads {
             return;
         }
         if (claim.lease() != null && !reading.lease()) {
+            String status =
+                    claim.lease() instanceof ClaimedLease<RawJson> claimed && claimed.isLocal() ? "bypass" : "miss";
             reading.call()
-                    .then(Leases.release(reading.call(), claim.lease()), done -> answer(reading.call(), "miss", null));
+                    .then(Leases.release(reading.call(), claim.lease()), done -> answer(reading.call(), status, null));
             return;
         }
         String lease = claim.lease() == null ? null : leases.offer(reading.call(), reading.policy(), claim.lease());

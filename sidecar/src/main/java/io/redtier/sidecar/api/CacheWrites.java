@@ -34,7 +34,7 @@ final class CacheWrites {
         return List.of(
                 Route.of(HttpMethod.PUT, KEY, this::put, "lease", "ttl", "tag"),
                 Route.of(HttpMethod.DELETE, KEY, this::invalidate),
-                Route.of(HttpMethod.DELETE, KEY + "/leases/{lease}", this::release),
+                Route.of(HttpMethod.DELETE, KEY + "/leases/{lease}", this::release, "failed"),
                 Route.of(HttpMethod.POST, "/v1/caches/{cache}/purge", this::purge),
                 Route.of(HttpMethod.POST, "/v1/tags/invalidate", this::invalidateTags));
     }
@@ -50,13 +50,20 @@ final class CacheWrites {
     }
 
     /** The lease ends in any case, so that waiting callers need not wait for it to expire. */
-    private void storeLoaded(Call call, CacheEntry policy, CacheLease<RawJson> lease) {
+    private void storeLoaded(Call call, CacheEntry policy, Leases.Taken taken) {
+        CacheLease<RawJson> lease = taken.lease();
         Future<Boolean> stored = write(call, policy)
                 .compose(write -> call.blocking(() -> lease.tagged(write.tags())
                                 .store(write.value(), write.ttl() == null ? policy.ttl() : write.ttl()))
                         .map(done -> done && isCacheable(write, policy)))
-                .recover(failure -> Leases.release(call, lease).transform(released -> Future.failedFuture(failure)));
-        call.then(stored, done -> answer(call, done));
+                .recover(failure -> (ApiException.isTooLarge(failure)
+                                ? Leases.releaseUnshared(call, lease)
+                                : Leases.release(call, lease))
+                        .transform(released -> Future.failedFuture(failure)));
+        call.then(stored, done -> {
+            taken.checkNotExpired(call);
+            answer(call, done);
+        });
     }
 
     private void overwrite(Call call, CacheEntry policy) {
@@ -113,8 +120,12 @@ final class CacheWrites {
 
     private void release(Call call) {
         handles.valuesOf(call);
-        CacheLease<RawJson> lease = leases.take(call, call.target().segments().get(6));
-        call.then(Leases.release(call, lease), released -> call.noContent());
+        boolean failed = call.target().flag("failed", false);
+        Leases.Taken taken = leases.take(call, call.target().segments().get(6));
+        call.then(failed ? Leases.fail(call, taken.lease()) : Leases.release(call, taken.lease()), released -> {
+            taken.checkNotExpired(call);
+            call.noContent();
+        });
     }
 
     private void invalidate(Call call) {

@@ -2,10 +2,12 @@ package io.redtier.sidecar.api;
 
 import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.RawJson;
+import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.document.CacheEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 
@@ -15,7 +17,21 @@ final class Leases {
     private final int limit;
     private final Map<String, Open> open = new HashMap<>();
 
+    /** The latest leases that have expired. Other callers may still wait for the values of their slow loads. */
+    private final Map<String, Open> expired = new LinkedHashMap<>();
+
     private record Open(String cache, String key, CacheLease<RawJson> lease, long timer) {}
+
+    /** A lease that a call ends. */
+    record Taken(CacheLease<RawJson> lease, boolean expired) {
+
+        /** A lease that only this sidecar knows stores nothing, so it makes no difference whether it has expired. */
+        void checkNotExpired(Call call) {
+            if (expired && !(lease instanceof ClaimedLease<RawJson> claimed && claimed.isLocal())) {
+                throw unknown(call);
+            }
+        }
+    }
 
     Leases(Vertx vertx, int limit) {
         this.vertx = vertx;
@@ -30,25 +46,53 @@ final class Leases {
         }
         String id = UUID.randomUUID().toString();
         // The lease in Redis expires at the same time.
-        long timer = vertx.setTimer(policy.stampedeProtection().lease().toMillis(), expired -> open.remove(id));
+        long timer = vertx.setTimer(policy.stampedeProtection().lease().toMillis(), late -> expire(id));
         open.put(id, new Open(call.name(), call.key(), lease, timer));
         return id;
     }
 
+    private void expire(String id) {
+        expired.put(id, open.remove(id));
+        if (expired.size() > limit) {
+            expired.remove(expired.keySet().iterator().next());
+        }
+    }
+
     /** Removes and returns a lease of the call's cache and key. */
-    CacheLease<RawJson> take(Call call, String id) {
-        Open found = open.get(id);
+    Taken take(Call call, String id) {
+        Open found = open.getOrDefault(id, expired.get(id));
         if (found == null || !found.cache().equals(call.name()) || !found.key().equals(call.key())) {
-            throw new ApiException(
-                    "lease-expired",
-                    "Lease expired",
-                    409,
-                    "the lease has expired, was used before, or belongs to another key, so nothing was changed; if loads"
-                            + " take this long, increase stampedeProtection.lease of cache \"" + call.name() + "\"");
+            throw unknown(call);
         }
         open.remove(id);
         vertx.cancelTimer(found.timer());
-        return found.lease();
+        return new Taken(found.lease(), expired.remove(id) != null);
+    }
+
+    private static ApiException unknown(Call call) {
+        return new ApiException(
+                "lease-expired",
+                "Lease expired",
+                409,
+                "the lease has expired, was used before, or belongs to another key, so nothing was changed; if loads"
+                        + " take this long, increase stampedeProtection.lease of cache \"" + call.name() + "\"");
+    }
+
+    /** As {@link #release}, for a load that has failed. */
+    static Future<Void> fail(Call call, CacheLease<RawJson> lease) {
+        ApiException failure = ApiException.loadFailed(call.name());
+        return call.blocking(() -> {
+            ((ClaimedLease<RawJson>) lease).fail(failure);
+            return null;
+        });
+    }
+
+    /** As {@link #release}, for a value that is too large to be passed on. */
+    static Future<Void> releaseUnshared(Call call, CacheLease<RawJson> lease) {
+        return call.blocking(() -> {
+            ((ClaimedLease<RawJson>) lease).releaseUnshared();
+            return null;
+        });
     }
 
     static Future<Void> release(Call call, CacheLease<RawJson> lease) {

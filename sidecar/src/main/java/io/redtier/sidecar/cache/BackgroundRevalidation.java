@@ -167,8 +167,9 @@ final class BackgroundRevalidation {
             }
             return status >= 500
                     ? release(fillLease)
-                    : cacheContext.runBlocking(
-                            () -> cacheContext.responseStore().delete(cacheRequest, cacheMatch));
+                    : cacheContext
+                            .runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch))
+                            .compose(deleted -> release(fillLease));
         }
         if (unchanged) {
             return store(

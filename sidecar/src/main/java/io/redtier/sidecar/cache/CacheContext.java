@@ -1,11 +1,14 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.runtime.load.Turn;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Clock;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Shared by the cached requests of one event loop.
@@ -19,6 +22,8 @@ record CacheContext(
         ResponseStore responseStore,
         BodyMemoryBudget bodyMemoryBudget,
         Clock clock) {
+    private static final long DISCONNECT_CHECK_MILLIS = 500;
+
     long now() {
         return clock.millis();
     }
@@ -32,6 +37,24 @@ record CacheContext(
         return callBlocking(() -> {
             work.run();
             return null;
+        });
+    }
+
+    /** Goes on with the turn of a request on this event loop, or with null if its client has left. */
+    void await(HttpServerRequest request, CompletableFuture<Turn> turn, Consumer<Turn> next) {
+        if (turn.isDone()) {
+            next.accept(turn.join());
+            return;
+        }
+        // A response has only one handler for its end, which is taken.
+        long timer = vertx.setPeriodic(DISCONNECT_CHECK_MILLIS, tick -> {
+            if (request.response().closed()) {
+                turn.cancel(false);
+            }
+        });
+        Future.fromCompletionStage(turn, vertx.getOrCreateContext()).onComplete(done -> {
+            vertx.cancelTimer(timer);
+            next.accept(done.result());
         });
     }
 

@@ -1,8 +1,14 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Turn;
+import io.redtier.sidecar.cache.MissedRequest.Attempt;
 import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -17,13 +23,20 @@ import java.util.Set;
  * stale-if-error allows it. For one event loop.
  */
 final class CacheFill implements CacheInterceptor {
+    private static final long MIN_BODY_MILLIS = 1000;
+    private static final int BAD_GATEWAY = 502;
     private static final String TOO_LARGE = "too-large";
     private static final String OVER_BUDGET = "over-budget";
 
     private final HttpServerRequest request;
     private final CacheRequest cacheRequest;
     private final CacheMatch cacheMatch;
+
+    /** Null if the response is only passed to the requests that wait for it. */
     private final FillLease fillLease;
+
+    private final String pathVersion;
+    private final Load load;
     private final CollapsedLoad collapsedLoad;
     private final Runnable onEnd;
     private final CacheContext cacheContext;
@@ -35,34 +48,35 @@ final class CacheFill implements CacheInterceptor {
     private final String forwardReason;
     private final long requestTime;
     private boolean appFailed;
+    private boolean ended;
     private BodyRecorder bodyRecorder;
 
-    /**
-     * @param collapsedLoad gets the result
-     * @param onEnd         is called when others find the response in the cache, or may try themselves
-     */
     CacheFill(
             HttpServerRequest request,
             CacheRequest cacheRequest,
-            CacheMatch cacheMatch,
-            FillLease fillLease,
-            CollapsedLoad collapsedLoad,
-            Runnable onEnd,
+            Attempt attempt,
+            Load load,
             CacheContext cacheContext) {
+        CacheMatch cacheMatch = attempt.cacheMatch();
         this.request = request;
         this.cacheRequest = cacheRequest;
         this.cacheMatch = cacheMatch.withoutResponse();
-        this.fillLease = fillLease;
-        this.collapsedLoad = collapsedLoad;
-        this.onEnd = onEnd;
+        this.fillLease = attempt.fillLease();
+        this.pathVersion = fillLease == null ? null : fillLease.pathVersion();
+        this.collapsedLoad = attempt.collapsedLoad();
+        this.onEnd = attempt.onEnd();
+        this.load = load;
         this.cacheContext = cacheContext;
         CachedResponse usable = cacheMatch.usable(cacheRequest);
         this.stored =
                 usable != null && cacheContext.bodyMemoryBudget().tryReserve(usable.body().length) ? usable : null;
         this.replaces = usable != null;
         this.reservedBytes = stored == null ? 0 : stored.body().length;
-        this.forwardReason =
-                cacheRequest.requestCacheControl().reload() ? "request" : cacheMatch.found() != null ? "stale" : "miss";
+        this.forwardReason = fillLease == null
+                ? attempt.why()
+                : cacheRequest.requestCacheControl().reload()
+                        ? "request"
+                        : cacheMatch.found() != null ? "stale" : "miss";
         this.requestTime = cacheContext.now();
     }
 
@@ -74,7 +88,13 @@ final class CacheFill implements CacheInterceptor {
     @Override
     public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {
         if (!mayServeStale() || UnreadableResponseException.isTooLarge(failure)) {
-            end(CollapsedLoad.Result.RETRY);
+            if (UnreadableResponseException.isTooLarge(failure)
+                    || Unanswered.of(context, failure) == Unanswered.ABANDONED
+                    || CacheResponder.isGone(request)) {
+                abandon();
+            } else {
+                failed(BAD_GATEWAY);
+            }
             return Future.failedFuture(failure);
         }
         appFailed = true;
@@ -86,7 +106,7 @@ final class CacheFill implements CacheInterceptor {
         ProxyResponse response = context.response();
         int status = response.getStatusCode();
         if (appFailed || status >= 500 && mayServeStale()) {
-            return serveStale(response);
+            return serveStale(response, appFailed ? BAD_GATEWAY : status);
         }
         if (status == 304 && stored != null) {
             return serveRevalidated(response);
@@ -105,9 +125,10 @@ final class CacheFill implements CacheInterceptor {
             if (status < 500) {
                 notCacheable(detail);
             } else {
-                end(CollapsedLoad.Result.RETRY);
+                failed(status);
             }
-            response.headers().add(CacheStatus.NAME, CacheStatus.forward(forwardReason, detail));
+            response.headers()
+                    .add(CacheStatus.NAME, CacheStatus.forward(forwardReason, fillLease == null ? "" : detail));
             return context.sendResponse();
         }
         return store(context, decision.cacheControl());
@@ -128,7 +149,7 @@ final class CacheFill implements CacheInterceptor {
 
     /** The response is not cacheable, so that the stored one is outdated. */
     private void notCacheable(String detail) {
-        end(CollapsedLoad.Result.notCacheable(detail));
+        end(CollapsedLoad.Result.notCacheable(detail), this::unshared);
         if (replaces) {
             cacheContext.runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch));
         }
@@ -139,26 +160,39 @@ final class CacheFill implements CacheInterceptor {
         int status = response.getStatusCode();
         MultiMap headers = MultiMap.caseInsensitiveMultiMap().addAll(response.headers());
         Body body = response.getBody();
+        // A response that trickles is a stream, for which other clients should not wait.
+        long patience = Math.max(
+                MIN_BODY_MILLIS,
+                cacheRequest.cacheRule().policy().stampedeProtection().maxWait().toMillis());
+        long timer = cacheContext.vertx().setTimer(patience, late -> load.stopSharing());
         bodyRecorder = new BodyRecorder(
                 body.stream(), cacheRequest.cacheRule().maxBodyBytes(), cacheContext.bodyMemoryBudget(), bytes -> {
+                    cacheContext.vertx().cancelTimer(timer);
                     if (bytes == null) {
                         // Where the app has failed, or the client has left, the next request may well fill it.
-                        end(
-                                bodyRecorder.isTooLarge()
-                                        ? CollapsedLoad.Result.notCacheable(TOO_LARGE)
-                                        : CollapsedLoad.Result.RETRY);
+                        if (bodyRecorder.isTooLarge()) {
+                            end(CollapsedLoad.Result.notCacheable(TOO_LARGE), this::unshared);
+                        } else if (CacheResponder.isGone(request)) {
+                            abandon();
+                        } else {
+                            failed(BAD_GATEWAY);
+                        }
                         return Future.succeededFuture();
                     }
-                    return end(Revalidation.response(
-                            status, headers, bytes, requestTime, cacheControl, fillLease.pathVersion()));
+                    return end(Revalidation.response(status, headers, bytes, requestTime, cacheControl, pathVersion));
                 });
-        String cacheStatus = CacheStatus.stored(forwardReason, status);
+        if (CacheResponder.isGone(request)) {
+            bodyRecorder.drain();
+            return Future.succeededFuture();
+        }
+        String cacheStatus =
+                fillLease == null ? CacheStatus.forward(forwardReason) : CacheStatus.stored(forwardReason, status);
         if (status == 200
                 && Validators.isKnown(
                         request.headers(), headers.get("ETag"), headers.get("Last-Modified"), requestTime)) {
             bodyRecorder.drain();
-            CachedResponse head = Revalidation.response(
-                    status, headers, new byte[0], requestTime, cacheControl, fillLease.pathVersion());
+            CachedResponse head =
+                    Revalidation.response(status, headers, new byte[0], requestTime, cacheControl, pathVersion);
             return cacheContext.send(request, cacheRequest.cacheRule(), head, cacheStatus);
         }
         response.headers().add(CacheStatus.NAME, cacheStatus);
@@ -172,7 +206,7 @@ final class CacheFill implements CacheInterceptor {
         MultiMap headers = Revalidation.freshened(stored, notModified);
         Decision decision = decision(stored.status(), headers);
         CachedResponse fresh = Revalidation.response(
-                stored.status(), headers, stored.body(), requestTime, decision.cacheControl(), fillLease.pathVersion());
+                stored.status(), headers, stored.body(), requestTime, decision.cacheControl(), pathVersion);
         String cacheStatus = CacheStatus.forward("stale", decision.refusal()) + "; fwd-status=304";
         if (decision.cacheControl() != null) {
             end(fresh);
@@ -186,9 +220,9 @@ final class CacheFill implements CacheInterceptor {
         return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
     }
 
-    private Future<Void> serveStale(ProxyResponse response) {
+    private Future<Void> serveStale(ProxyResponse response, int status) {
         response.release();
-        end(CollapsedLoad.Result.RETRY);
+        failed(status);
         long left = Freshness.remaining(stored, cacheRequest.cacheRule().policy(), cacheContext.now());
         return cacheContext.send(request, cacheRequest.cacheRule(), stored, CacheStatus.hit(left));
     }
@@ -207,31 +241,63 @@ final class CacheFill implements CacheInterceptor {
         reservedBytes = 0;
     }
 
-    /** The client has gone before the app was asked. */
+    /** Ends without an outcome, so that the next request asks the app. */
     void abandon() {
-        end(CollapsedLoad.Result.RETRY);
+        end(CollapsedLoad.Result.RETRY, load::abandon);
+    }
+
+    private void unshared() {
+        load.stopSharing();
+        load.abandon();
+    }
+
+    private void failed(int status) {
+        end(CollapsedLoad.Result.RETRY, () -> load.fail(new AppFailure(status)));
     }
 
     private Future<Void> end(CachedResponse response) {
         releaseStored();
-        if (cacheRequest.cacheRule().policy().hasTags()) {
-            Set<String> tags = response.tags();
-            collapsedLoad.invalidatedWhen(() -> fillLease.lease().isInvalidated(tags));
+        load.freeSlot();
+        CacheEntry policy = cacheRequest.cacheRule().policy();
+        // A response that is revalidated at each use may be for its sender alone.
+        Runnable share = () ->
+                load.share(key -> Freshness.lifetime(response, policy) > 0 ? new Turn.Shared(response, false) : null);
+        if (fillLease == null) {
+            onEnd.run();
+            collapsedLoad.complete(CollapsedLoad.Result.RETRY);
+            share.run();
+            return Future.succeededFuture();
         }
+        Set<String> tags = policy.hasTags() ? response.tags() : Set.of();
+        collapsedLoad.invalidatedWhen(() -> PolicySteps.isPurged(fillLease.lease())
+                || policy.hasTags() && fillLease.lease().isInvalidated(tags));
         collapsedLoad.complete(new CollapsedLoad.Result(response, true, ""));
         return cacheContext
                 .runBlocking(() -> cacheContext.responseStore().store(cacheRequest, cacheMatch, fillLease, response))
-                .onComplete(stored -> onEnd.run());
+                .onComplete(stored -> {
+                    onEnd.run();
+                    share.run();
+                });
     }
 
-    private void end(CollapsedLoad.Result result) {
+    /** @param outcome ends the load */
+    private void end(CollapsedLoad.Result result, Runnable outcome) {
+        if (ended) {
+            // The proxy passes its own 502 through the interceptors after a failure.
+            return;
+        }
+        ended = true;
         releaseStored();
+        load.freeSlot();
         if (!result.cacheable()) {
             collapsedLoad.complete(result);
         }
         // Those who try again find the lease free.
-        cacheContext.runBlocking(fillLease.lease()::release).onComplete(released -> {
+        Future<Void> released =
+                fillLease == null ? Future.succeededFuture() : cacheContext.runBlocking(fillLease.lease()::release);
+        released.onComplete(done -> {
             onEnd.run();
+            outcome.run();
             collapsedLoad.complete(result);
         });
     }

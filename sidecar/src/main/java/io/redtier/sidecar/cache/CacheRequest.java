@@ -3,6 +3,7 @@ package io.redtier.sidecar.cache;
 import io.redtier.httprules.cache.CacheAction;
 import io.redtier.httprules.cache.Credentials;
 import io.redtier.httprules.cache.RequestCacheControl;
+import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 
@@ -57,6 +58,11 @@ public record CacheRequest(
 
     /** Authority, path and query as they were sent; the query may be null. */
     public record Target(String authority, String path, String query) {}
+
+    /** Returns the key of the requests that wait for one response. What is private to known senders may be public for all others. */
+    String loadKey(CacheMatch cacheMatch) {
+        return cacheMatch.key() + (credentials.isNone() ? "" : " " + credentials);
+    }
 
     /** Whether other queries have the same path. */
     boolean hasQuery() {

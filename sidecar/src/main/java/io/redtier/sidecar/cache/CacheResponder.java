@@ -1,13 +1,19 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.runtime.CacheSteps.Found;
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Turn;
 import io.redtier.runtime.problem.ProblemDocument;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.ProxyInterceptor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +36,12 @@ record CacheResponder(
         return request.response().closed() || request.response().ended();
     }
 
-    /** Answers with the stored response; false if it may not be used. */
-    boolean serve(HttpServerRequest request, CacheRequest cacheRequest, CacheMatch cacheMatch) {
+    /**
+     * Answers with the stored response; false if it may not be used.
+     *
+     * @param noMemory takes over if there is no memory for sending the response
+     */
+    boolean serve(HttpServerRequest request, CacheRequest cacheRequest, CacheMatch cacheMatch, Runnable noMemory) {
         CacheRule cacheRule = cacheRequest.cacheRule();
         CachedResponse stored = cacheMatch.usable(cacheRequest);
         if (stored == null || cacheRequest.requestCacheControl().reload()) {
@@ -49,7 +59,7 @@ record CacheResponder(
             return false;
         }
         if (!cacheContext.bodyMemoryBudget().tryReserve(stored.body().length)) {
-            bypass(request, cacheRule, "bypass; detail=memory");
+            noMemory.run();
             return true;
         }
         if (stale || cacheMatch.found().refreshDue()) {
@@ -61,12 +71,94 @@ record CacheResponder(
         return true;
     }
 
-    /** @param why see {@link CacheStatus#forward} */
-    void bypass(HttpServerRequest request, CacheRule cacheRule, String why) {
-        if (!isGone(request)) {
-            cacheRule.steps().bypassed();
-            forward.accept(request, CacheInterceptor.bypass(CacheStatus.forward(why)));
+    /** Answers with the response to another request; false if there is no memory for sending it. */
+    boolean tryCollapsed(HttpServerRequest request, CacheRule cacheRule, CachedResponse response, String why) {
+        BodyMemoryBudget budget = cacheContext.bodyMemoryBudget();
+        if (!budget.tryReserve(response.body().length)) {
+            return false;
         }
+        CachedResponseWriter.send(
+                request, response, cacheRule.hidesTags(), CacheStatus.collapsed(why), cacheContext.now(), budget);
+        return true;
+    }
+
+    /**
+     * Forwards a request whose response is neither stored nor shared, when the cache's {@code loadLimit} allows it.
+     *
+     * @param why see {@link CacheStatus#forward}
+     */
+    void bypass(HttpServerRequest request, CacheRule cacheRule, String why) {
+        bypass(request, cacheRule, why, rejection -> {
+            cacheRule.origin().rejected();
+            refuse.accept(request, problem(rejection));
+        });
+    }
+
+    void bypass(HttpServerRequest request, CacheRule cacheRule, String why, Consumer<Throwable> rejected) {
+        if (isGone(request)) {
+            return;
+        }
+        cacheContext.await(request, cacheRule.origin().loads().alone(Caller.now()), turn -> {
+            if (turn instanceof Load load) {
+                cacheRule.steps().bypassed();
+                if (isGone(request)
+                        || !send(request, cacheRule, CacheInterceptor.bypass(CacheStatus.forward(why)), load, false)) {
+                    load.abandon();
+                }
+            } else if (!isGone(request)) {
+                rejected.accept(((Turn.Failed) turn).cause());
+            }
+        });
+    }
+
+    /**
+     * Sends a request to the app as a load; false if the proxy has answered it without the app.
+     *
+     * @param protects whether the load counts until the app answers even without a {@code loadLimit}
+     */
+    boolean send(HttpServerRequest request, CacheRule cacheRule, ProxyInterceptor cache, Load load, boolean protects) {
+        boolean kept = protects || cacheRule.policy().loadLimit() != null;
+        GatedRequest gated = new GatedRequest(
+                cache, load, kept ? cacheRule.policy().stampedeProtection().lease() : null);
+        forward.accept(request, gated);
+        return gated.wasSent();
+    }
+
+    /** Answers a request whose load was rejected or has failed: with the stale response if that is allowed, or with a problem. */
+    void notLoaded(HttpServerRequest request, CacheRequest cacheRequest, CacheMatch cacheMatch, Throwable cause) {
+        CacheRule cacheRule = cacheRequest.cacheRule();
+        if (cause instanceof LoadRejectedException) {
+            cacheRule.origin().rejected();
+        } else {
+            cacheRule.origin().shared();
+        }
+        CachedResponse stored = cacheMatch.usable(cacheRequest);
+        long now = cacheContext.now();
+        if (stored != null
+                && Freshness.mayServeOnError(stored, cacheRule.policy(), cacheRequest.requestCacheControl(), now)) {
+            cacheContext.send(
+                    request, cacheRule, stored, CacheStatus.hit(Freshness.remaining(stored, cacheRule.policy(), now)));
+            return;
+        }
+        Runnable refusal = () -> refuse.accept(request, problem(cause));
+        Found<ResponseCacheEntry> stale =
+                cause instanceof LoadRejectedException ? cacheRule.origin().findStale(cacheMatch.key()) : null;
+        if (stale == null
+                || !(stale.value() instanceof CachedResponse)
+                || !serve(
+                        request,
+                        cacheRequest,
+                        new CacheMatch(cacheMatch.key(), cacheMatch.vary(), stale, cacheMatch.pathVersion(), 0),
+                        refusal)) {
+            refusal.run();
+        }
+    }
+
+    private static Problem problem(Throwable cause) {
+        return new Problem(
+                cause instanceof AppFailure failure
+                        ? ProblemDocument.loadFailed(failure.status(), failure.getMessage())
+                        : ProblemDocument.of(cause).orElseGet(ProblemDocument::unavailable));
     }
 
     /** @param refusal why such a response is not cached; empty if unknown */
@@ -93,10 +185,6 @@ record CacheResponder(
         if (isGone(request)) {
             return;
         }
-        if (failure instanceof BodyMemoryBudget.FullException) {
-            bypass(request, cacheRule, "bypass; detail=memory");
-            return;
-        }
         if (!(failure instanceof RedisUnavailableException)) {
             LOG.error("a request bypasses the cache because the cache failed", failure);
         } else if (cacheRule.failsWithoutRedis()) {
@@ -106,6 +194,6 @@ record CacheResponder(
             refuse.accept(request, new Problem(problem.withRetryAfter(1)));
             return;
         }
-        bypass(request, cacheRule, "bypass; detail=redis-unavailable");
+        bypass(request, cacheRule, MissedRequest.REDIS_UNAVAILABLE);
     }
 }

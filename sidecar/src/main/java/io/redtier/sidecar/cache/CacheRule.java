@@ -2,6 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CredentialHeaders;
 import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.limit.PathPattern;
@@ -51,6 +52,11 @@ public record CacheRule(
 
     CacheRule with(SecretParameters parameters) {
         return new CacheRule(name, policy, paths, vary, credentialHeaders, keyPrefix, parameters, steps);
+    }
+
+    /** Returns the cache with the methods that decide when the app is asked. */
+    PolicySteps<ResponseCacheEntry> origin() {
+        return (PolicySteps<ResponseCacheEntry>) steps;
     }
 
     boolean matches(List<String> segments) {

@@ -2,6 +2,9 @@ package io.redtier.sidecar.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.document.CacheEntry.StampedeProtection;
+import io.redtier.sidecar.cache.MissedRequest.Attempt;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -18,6 +21,7 @@ final class CachingHandler {
     private static final long MIN_POLL_MILLIS = 50;
     private static final long MAX_POLL_MILLIS = 100;
     private static final int MAX_TRIES = 3;
+    private static final int MAX_MEMORY_PAUSES = 100;
     private static final int MAX_REMEMBERED = 10_000;
     /** So long nobody waits for a response that was not cacheable the last time. */
     private static final Duration REMEMBERED = Duration.ofSeconds(30);
@@ -59,6 +63,8 @@ final class CachingHandler {
         private final CacheRule cacheRule;
         private final long deadline;
         private int tries;
+        private int memoryPauses;
+        private MissedRequest missed;
 
         CacheLookup(HttpServerRequest request, CacheRequest cacheRequest) {
             this.request = request;
@@ -77,7 +83,7 @@ final class CachingHandler {
 
         private void found(CacheMatch cacheMatch) {
             cacheContext.bodyMemoryBudget().release(cacheMatch.reservedBytes());
-            if (isGone() || cacheResponder.serve(request, cacheRequest, cacheMatch)) {
+            if (isGone() || cacheResponder.serve(request, cacheRequest, cacheMatch, this::noMemory)) {
                 return;
             }
             if (cacheRequest.requestCacheControl().onlyIfCached()) {
@@ -86,7 +92,11 @@ final class CachingHandler {
                 String refusal = cacheRequest.refusal(cacheMatch.response());
                 bypassUncacheable(cacheRequest.isWithheld(refusal) ? refusal : "");
             } else if (request.method().equals(HttpMethod.HEAD)) {
-                bypass("miss");
+                cacheResponder.bypass(
+                        request,
+                        cacheRule,
+                        "miss",
+                        rejection -> cacheResponder.notLoaded(request, cacheRequest, cacheMatch, rejection));
             } else if (cacheRequest.requestCacheControl().reload()) {
                 claim(cacheMatch, new CollapsedLoad(cacheMatch.pathVersion()), () -> {});
             } else {
@@ -96,11 +106,9 @@ final class CachingHandler {
 
         /** Asks the app, or waits for the request of this event loop that does. */
         private void loadOrJoin(CacheMatch cacheMatch) {
-            // What is not cacheable for known senders may well be for all others.
-            String key = cacheRule.name()
-                    + ' '
-                    + cacheMatch.key()
-                    + (cacheRequest.credentials().isNone() ? "" : " " + cacheRequest.credentials());
+            // The time of this miss decides which loads the request may share.
+            missed();
+            String key = key(cacheMatch);
             String refusal = uncacheable.getIfPresent(key);
             if (refusal != null) {
                 bypassUncacheable(refusal);
@@ -114,14 +122,42 @@ final class CachingHandler {
                 join(collapsedLoad, cacheMatch);
                 return;
             }
-            CollapsedLoad mine = new CollapsedLoad(cacheMatch.pathVersion());
+            CollapsedLoad mine = newLoad(cacheMatch);
             collapsedLoads.put(key, mine);
-            mine.join(result -> {
+            claim(cacheMatch, mine, () -> collapsedLoads.remove(key, mine));
+        }
+
+        private String key(CacheMatch cacheMatch) {
+            return cacheRule.name() + ' ' + cacheRequest.loadKey(cacheMatch);
+        }
+
+        private CollapsedLoad newLoad(CacheMatch cacheMatch) {
+            String key = key(cacheMatch);
+            CollapsedLoad load = new CollapsedLoad(cacheMatch.pathVersion());
+            load.join(result -> {
                 if (!result.cacheable()) {
                     uncacheable.put(key, result.refusal());
                 }
             });
-            claim(cacheMatch, mine, () -> collapsedLoads.remove(key, mine));
+            return load;
+        }
+
+        private MissedRequest missed() {
+            if (missed == null) {
+                missed = new MissedRequest(cacheResponder, request, cacheRequest, this::find);
+            }
+            return missed;
+        }
+
+        /** Gets a response that is not stored, together with the other requests of this sidecar if the policy says so. */
+        private void loadWithoutLease(CacheMatch cacheMatch, String why) {
+            if (isGone()
+                    || cacheRule.policy().stampedeProtection().mode() != StampedeProtection.Mode.Lock
+                    || uncacheable.getIfPresent(key(cacheMatch)) != null) {
+                bypass(why);
+            } else {
+                missed().load(new Attempt(cacheMatch, null, why, newLoad(cacheMatch), () -> {}));
+            }
         }
 
         private void claim(CacheMatch cacheMatch, CollapsedLoad collapsedLoad, Runnable onEnd) {
@@ -130,14 +166,8 @@ final class CachingHandler {
                     .onSuccess(fillLease -> {
                         if (fillLease == null) {
                             awaitOtherInstance(cacheMatch, collapsedLoad, onEnd);
-                            return;
-                        }
-                        CacheFill cacheFill = new CacheFill(
-                                request, cacheRequest, cacheMatch, fillLease, collapsedLoad, onEnd, cacheContext);
-                        if (isGone()) {
-                            cacheFill.abandon();
                         } else {
-                            cacheResponder.forward().accept(request, cacheFill);
+                            missed().load(new Attempt(cacheMatch, fillLease, "miss", collapsedLoad, onEnd));
                         }
                     })
                     .onFailure(failure -> {
@@ -152,8 +182,10 @@ final class CachingHandler {
             if (isGone() || cacheRequest.requestCacheControl().reload() || System.nanoTime() >= deadline) {
                 onEnd.run();
                 collapsedLoad.complete(CollapsedLoad.Result.RETRY);
-                if (!isGone()) {
-                    bypass(cacheRequest.requestCacheControl().reload() ? "request" : "miss");
+                if (cacheRequest.requestCacheControl().reload()) {
+                    bypass("request");
+                } else {
+                    loadWithoutLease(cacheMatch, "miss");
                 }
                 return;
             }
@@ -162,7 +194,7 @@ final class CachingHandler {
                     .callBlocking(() -> cacheContext.responseStore().find(cacheRequest))
                     .onSuccess(again -> {
                         cacheContext.bodyMemoryBudget().release(again.reservedBytes());
-                        if (!isGone() && cacheResponder.serve(request, cacheRequest, again)) {
+                        if (!isGone() && cacheResponder.serve(request, cacheRequest, again, this::noMemory)) {
                             onEnd.run();
                             collapsedLoad.complete(CollapsedLoad.Result.RETRY);
                         } else {
@@ -182,7 +214,7 @@ final class CachingHandler {
             long timer = cacheContext.vertx().setTimer(maxWait, late -> {
                 if (!done[0]) {
                     done[0] = true;
-                    bypass("miss");
+                    loadWithoutLease(cacheMatch, "miss");
                 }
             });
             collapsedLoad.join(result -> {
@@ -201,17 +233,27 @@ final class CachingHandler {
                         && !collapsedLoad.isInvalidated()
                         && cacheMatch.vary().containsAll(response.vary())
                         && cacheRequest.refusal(response).isEmpty();
-                if (mine && cacheContext.bodyMemoryBudget().tryReserve(response.body().length)) {
+                if (mine && cacheResponder.tryCollapsed(request, cacheRule, response, "miss")) {
                     cacheRule.steps().averted();
-                    cacheContext.send(request, cacheRule, response, CacheStatus.collapsed("miss"));
                 } else if (!result.cacheable()) {
                     bypassUncacheable(result.refusal());
-                } else if (response != null && !reusable || ++tries >= MAX_TRIES) {
+                } else if (response != null && !reusable) {
                     bypass("miss");
+                } else if (++tries >= MAX_TRIES) {
+                    loadWithoutLease(cacheMatch, "miss");
                 } else {
                     find();
                 }
             });
+        }
+
+        /** A cache with a load limit waits for memory, because a hit must not take the slot of a load. */
+        private void noMemory() {
+            if (cacheRule.policy().loadLimit() == null || isGone() || ++memoryPauses > MAX_MEMORY_PAUSES) {
+                bypass("bypass; detail=memory");
+            } else {
+                cacheContext.vertx().setTimer(MIN_POLL_MILLIS, timer -> find());
+            }
         }
 
         private void bypass(String why) {
@@ -223,7 +265,16 @@ final class CachingHandler {
         }
 
         private void unavailable(Throwable failure) {
-            cacheResponder.unavailable(request, cacheRule, failure);
+            if (failure instanceof BodyMemoryBudget.FullException) {
+                noMemory();
+            } else if (failure instanceof RedisUnavailableException
+                    && !cacheRule.failsWithoutRedis()
+                    && request.method().equals(HttpMethod.GET)
+                    && !cacheRequest.requestCacheControl().reload()) {
+                loadWithoutLease(cacheContext.responseStore().expected(cacheRequest), MissedRequest.REDIS_UNAVAILABLE);
+            } else {
+                cacheResponder.unavailable(request, cacheRule, failure);
+            }
         }
 
         private boolean isGone() {

@@ -54,7 +54,7 @@ final class CollapsedLoad {
         return System.nanoTime() - startNanos > lease.toNanos();
     }
 
-    /** Sets how to tell that a tag of the response was invalidated after the app had been asked. */
+    /** Sets how to tell that the cache was purged, or a tag of the response invalidated, after the app had been asked. */
     void invalidatedWhen(BooleanSupplier condition) {
         invalidated = condition;
     }

@@ -178,11 +178,16 @@ public final class ResponseStore {
     }
 
     /** Where a response is, if the headers by which it varies are known. */
-    private CacheMatch expected(CacheRequest cacheRequest) {
+    CacheMatch expected(CacheRequest cacheRequest) {
         List<String> learned = varyByUrl.estimatedSize() == 0 ? null : varyByUrl.getIfPresent(url(cacheRequest));
         List<String> vary = union(cacheRequest.cacheRule().vary(), learned);
         return new CacheMatch(
                 ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers()), vary, null, null, 0);
+    }
+
+    /** Remembers the headers by which a response varies, for the lookups that cannot ask Redis. */
+    void learnVary(CacheRequest cacheRequest, CacheMatch cacheMatch, CachedResponse response) {
+        varyByUrl.put(url(cacheRequest), union(cacheMatch.vary(), response.vary()));
     }
 
     private String pathVersion(CacheRequest cacheRequest) {

@@ -3,8 +3,10 @@ package io.redtier.sidecar.proxy;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -12,6 +14,7 @@ import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.StreamResetException;
@@ -97,8 +100,27 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             }
             streaming.begin(clientRequest, request);
             Unanswered.markSent(context);
+            keepAfterDisconnect(context, request);
             HostAndPort host = clientRequest.authority();
             return Future.succeededFuture(host == null ? request : request.authority(host));
+        });
+    }
+
+    private static void keepAfterDisconnect(ProxyContext context, HttpClientRequest request) {
+        Duration kept = Unanswered.keptAfterDisconnect(context);
+        if (kept == null) {
+            return;
+        }
+        Context eventLoop = Vertx.currentContext();
+        HttpServerResponse client = context.request().proxiedRequest().response();
+        // Replaces the handler that the proxy is about to set, which resets the request at once.
+        eventLoop.runOnContext(later -> {
+            if (!request.response().isComplete() && !client.ended()) {
+                client.exceptionHandler(failure -> {
+                    long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> AppCodec.abort(request));
+                    request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
+                });
+            }
         });
     }
 
