@@ -929,9 +929,15 @@ spec:
                       type: string
                     loads:
                       type: integer
+                    loadsInFlight:
+                      type: integer
                     name:
                       type: string
                     reads:
+                      type: integer
+                    rejectedLoads:
+                      type: integer
+                    sharedLoads:
                       type: integer
                     stampedesAverted:
                       type: integer
@@ -2438,12 +2444,25 @@ spec:
                       description: Number of loads caused by misses in the minute
                         before lastReported, rounded to two significant digits.
                       type: integer
+                    loadsInFlight:
+                      description: Number of loads that were running at lastReported,
+                        across all live instances.
+                      type: integer
                     name:
                       description: Name of the cache.
                       type: string
                     reads:
                       description: Number of reads in the minute before lastReported,
                         rounded to two significant digits.
+                      type: integer
+                    rejectedLoads:
+                      description: Number of misses that loadLimit rejected in the
+                        minute before lastReported, rounded to two significant digits.
+                      type: integer
+                    sharedLoads:
+                      description: Number of misses that shared a load within their
+                        instance in the minute before lastReported, for example while
+                        Redis was unavailable. Rounded to two significant digits.
                       type: integer
                     stampedesAverted:
                       description: Number of misses that waited for another caller's

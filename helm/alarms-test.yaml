@@ -223,6 +223,20 @@ tests:
           - {labels: '{alertname="RedtierWriteBehindDeadLetters", namespace="bad"}', value: 1}
       - {expr: 'count(ALERTS)', eval_time: 60m, exp_samples: []}
 
+  - name: caches that reject loads
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redtier_policy_cache_rejected_loads{namespace="bad", name="catalog", cache="products"}', values: '300x20 stale'}
+      - {series: 'redtier_policy_cache_rejected_loads{namespace="purged", name="catalog", cache="products"}', values: '900x2 stale'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="RedtierCacheLoadsRejected", namespace="bad"}', value: 1}
+      - {expr: 'count(ALERTS)', eval_time: 30m, exp_samples: []}
+
   - name: failovers that nobody has planned
     interval: 1m
     input_series:

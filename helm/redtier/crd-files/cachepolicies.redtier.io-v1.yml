@@ -169,6 +169,37 @@ spec:
                       - Delete
                       - Update
                       type: string
+                    loadLimit:
+                      properties:
+                        maxConcurrent:
+                          maximum: 100000.0
+                          minimum: 1.0
+                          type: integer
+                        maxQueued:
+                          default: 1000
+                          maximum: 100000.0
+                          minimum: 0.0
+                          type: integer
+                        queueTimeout:
+                          default: 5s
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 100ms, such as 500ms,
+                              10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('100ms')
+                      required:
+                      - maxConcurrent
+                      type: object
                     nearCache:
                       properties:
                         enabled:
@@ -949,9 +980,15 @@ spec:
                       type: string
                     loads:
                       type: integer
+                    loadsInFlight:
+                      type: integer
                     name:
                       type: string
                     reads:
+                      type: integer
+                    rejectedLoads:
+                      type: integer
+                    sharedLoads:
                       type: integer
                     stampedesAverted:
                       type: integer
@@ -1459,6 +1496,51 @@ spec:
                       - Delete
                       - Update
                       type: string
+                    loadLimit:
+                      description: 'Bounds the loads that each instance runs at a
+                        time, to protect the database when the cache does not help.
+                        Requires version 1.1.0 of the library or sidecar. Default:
+                        no bound.'
+                      properties:
+                        maxConcurrent:
+                          description: Maximum number of loads that each instance
+                            runs at a time, for all keys of the cache together. Choose
+                            a number below the size of the instance's database connection
+                            pool.
+                          maximum: 100000.0
+                          minimum: 1.0
+                          type: integer
+                        maxQueued:
+                          default: 1000
+                          description: 'Maximum number of further loads that wait
+                            in each instance. Callers that share a load take one place.
+                            Further callers are rejected immediately. Default: 1000.'
+                          maximum: 100000.0
+                          minimum: 0.0
+                          type: integer
+                        queueTimeout:
+                          default: 5s
+                          description: 'Maximum time that a load waits. Its callers
+                            then get a stale value if the policy allows one, or an
+                            error, which is status 503 in HTTP. Default: 5s.'
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 100ms, such as 500ms,
+                              10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('100ms')
+                      required:
+                      - maxConcurrent
+                      type: object
                     nearCache:
                       description: 'An in-memory cache in each process. Invalidations
                         reach it through Redis. Default: none.'
@@ -1628,9 +1710,10 @@ spec:
                               duration(self) >= duration('100ms')
                         maxWait:
                           default: 2s
-                          description: 'Maximum time that a caller waits for another
-                            caller''s load before it loads the value itself. Must
-                            be at most lease. Default: 2s.'
+                          description: 'Maximum time that a caller waits for the holder
+                            of the lock. The callers of each instance then share a
+                            load that is not stored. Must be at most lease. Default:
+                            2s.'
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                           type: string
@@ -2480,12 +2563,25 @@ spec:
                       description: Number of loads caused by misses in the minute
                         before lastReported, rounded to two significant digits.
                       type: integer
+                    loadsInFlight:
+                      description: Number of loads that were running at lastReported,
+                        across all live instances.
+                      type: integer
                     name:
                       description: Name of the cache.
                       type: string
                     reads:
                       description: Number of reads in the minute before lastReported,
                         rounded to two significant digits.
+                      type: integer
+                    rejectedLoads:
+                      description: Number of misses that loadLimit rejected in the
+                        minute before lastReported, rounded to two significant digits.
+                      type: integer
+                    sharedLoads:
+                      description: Number of misses that shared a load within their
+                        instance in the minute before lastReported, for example while
+                        Redis was unavailable. Rounded to two significant digits.
                       type: integer
                     stampedesAverted:
                       description: Number of misses that waited for another caller's

@@ -267,6 +267,15 @@ groups:
           summary: Dead letters are being deleted
           description: Queue {{ $labels.queue }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} exceeds maxDeadLetters. Each further dead letter deletes the oldest one, with its payload.
           runbook_url: docs/runbooks.md#redtierqueuedeadlettersdeleted
+      - alert: RedtierCacheLoadsRejected
+        expr: |
+          max by (namespace, name, cache) (redtier_policy_cache_rejected_loads) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A cache rejects reads to protect its origin
+          description: Cache {{ $labels.cache }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} rejects about {{ $value }} reads per minute, because its instances have reached loadLimit.
+          runbook_url: docs/runbooks.md#redtiercacheloadsrejected
       - alert: RedtierWriteBehindStalled
         expr: |
           max by (namespace, name, cache) (redtier_policy_write_behind_age_seconds)

@@ -111,6 +111,11 @@ public class CacheSpec {
     @Default("{}")
     private StampedeProtection stampedeProtection;
 
+    @JsonPropertyDescription(
+            "Bounds the loads that each instance runs at a time, to protect the database when the cache does not help. Requires"
+                    + " version 1.1.0 of the library or sidecar. Default: no bound.")
+    private LoadLimit loadLimit;
+
     @JsonPropertyDescription("How values are stored.")
     @Default("{}")
     private CacheStorage storage;

@@ -32,6 +32,18 @@ public class CacheStatus {
                     + " significant digits.")
     private Long stampedesAverted;
 
+    @JsonPropertyDescription("Number of loads that were running at lastReported, across all live instances.")
+    private Long loadsInFlight;
+
+    @JsonPropertyDescription(
+            "Number of misses that shared a load within their instance in the minute before lastReported, for example while"
+                    + " Redis was unavailable. Rounded to two significant digits.")
+    private Long sharedLoads;
+
+    @JsonPropertyDescription(
+            "Number of misses that loadLimit rejected in the minute before lastReported, rounded to two significant digits.")
+    private Long rejectedLoads;
+
     @JsonPropertyDescription(
             "Up to five keys with the most reads in the minute before lastReported. Omitted with reportTopKeys: false.")
     private List<HotKey> hotKeys;

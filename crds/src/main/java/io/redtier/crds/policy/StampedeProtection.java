@@ -42,8 +42,8 @@ public class StampedeProtection {
     private String lease;
 
     @JsonPropertyDescription(
-            "Maximum time that a caller waits for another caller's load before it loads the value itself. Must be at "
-                    + "most lease. Default: 2s.")
+            "Maximum time that a caller waits for the holder of the lock. The callers of each instance then share a load"
+                    + " that is not stored. Must be at most lease. Default: 2s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.VALID, message = Durations.VALID_MESSAGE)

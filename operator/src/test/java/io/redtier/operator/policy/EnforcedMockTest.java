@@ -3,12 +3,16 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.micrometer.core.instrument.Gauge;
 import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.CacheStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.LoadLimit;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
@@ -78,6 +82,57 @@ class EnforcedMockTest {
         report("two", second, null);
         assertThat(world.condition(NAMESPACE, "catalog", "Enforced", "Enforced"))
                 .contains(second.revision());
+    }
+
+    @Test
+    void theStatusShowsRejectedLoadsAndTheInstancesThatIgnoreTheLimit() {
+        String namespace = "bounded";
+        objects.shop(namespace);
+        objects.cachePolicy(
+                namespace,
+                "catalog",
+                "{name: redis}",
+                "bounded:",
+                "caches: {products: {ttl: 1h, loadLimit: {maxConcurrent: 4}}}");
+        PolicyDocument document = world.published(namespace);
+        assertThat(document.caches().get("products").loadLimit()).isEqualTo(LoadLimit.of(4));
+        InstanceReport current = new InstanceReport(
+                "new",
+                document.generation(),
+                document.revision(),
+                null,
+                Map.of("products", new CacheCounts(0, 50, 10, 0, 0, Map.of(), 4, 15, 25)),
+                Map.of(),
+                Set.of(),
+                List.of(),
+                Map.of(),
+                null,
+                Features.SUPPORTED,
+                Map.of());
+        try (Jedis redis = world.redis().connect()) {
+            redis.hset(
+                    KeySchema.reportsKey(document.workload()),
+                    Map.of("new", current.write(), "old", reportJson("old", document, null)));
+        }
+
+        assertThat(world.condition(namespace, "catalog", "Enforced", "InstancesTooOld"))
+                .contains("of old:", "spec.caches.products (loadLimit)");
+        CacheStatus cache = world.client()
+                .resources(CachePolicy.class)
+                .inNamespace(namespace)
+                .withName("catalog")
+                .get()
+                .getStatus()
+                .getCaches()
+                .get(0);
+        assertThat(List.of(cache.getLoadsInFlight(), cache.getSharedLoads(), cache.getRejectedLoads()))
+                .containsExactly(4L, 15L, 25L);
+        world.eventually("the alert has its metric", () -> assertThat(world.metrics()
+                        .find("redtier.policy.cache.rejected.loads")
+                        .tag("namespace", namespace)
+                        .gauges())
+                .extracting(Gauge::value)
+                .containsExactly(25.0));
     }
 
     @Test

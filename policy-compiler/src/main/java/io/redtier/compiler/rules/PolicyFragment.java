@@ -85,6 +85,7 @@ final class PolicyFragment {
                 .writeBehind(cache.writeBehind())
                 .suspended(true)
                 .tags(cache.tags())
+                .loadLimit(cache.loadLimit())
                 .build();
     }
 

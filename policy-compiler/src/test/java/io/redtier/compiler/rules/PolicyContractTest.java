@@ -68,7 +68,7 @@ class PolicyContractTest {
             caches:
               plain: {ttl: 1h}
               near: {ttl: 1h, nearCache: {}, warmUp: {}, onRedisFailure: {mode: ServeStale}, http: {paths: [/]}}
-              behind: {ttl: 1h, strategy: WriteBehind, writeBehind: {}}
+              behind: {ttl: 1h, strategy: WriteBehind, writeBehind: {}, loadLimit: {maxConcurrent: 1}}
             locks: {lock: {lease: 10s}}
             queues: {queue: {}}
             """, """
@@ -85,6 +85,7 @@ class PolicyContractTest {
                 nearCache: {maxEntries: 1, ttl: 1s}
                 onRedisFailure: {mode: ServeStale, staleFor: 1s}
                 warmUp: {limit: 1}
+                loadLimit: {maxConcurrent: 1, maxQueued: 1, queueTimeout: 1s}
               behind:
                 ttl: 1h
                 strategy: WriteBehind

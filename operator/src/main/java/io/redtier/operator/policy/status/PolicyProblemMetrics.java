@@ -10,9 +10,11 @@ import io.micrometer.core.instrument.Tags;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
+import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.watch.PolicyIndexer;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prometheus metric {@code redtier_policy_problem}: 1 for each policy that is not in force or that requests get past. Policies in
- * order have none, for there may be thousands. Thread-safe.
+ * Prometheus metrics of the policies that are not in force, that requests get past, or whose caches reject loads. Policies in order
+ * have none, for there may be thousands. Thread-safe.
  */
 @ApplicationScoped
 public class PolicyProblemMetrics {
@@ -45,18 +47,37 @@ public class PolicyProblemMetrics {
         if (before != null) {
             before.forEach(registry::remove);
         }
-        List<Condition> problems = gone ? List.of() : problems(object);
-        if (!problems.isEmpty()) {
-            Tags more = policy.and("rediscluster", clusters(PolicyIndexer.read(object)));
-            shown.put(
-                    policy,
-                    problems.stream()
-                            .map(problem -> (Meter) Gauge.builder(NAME, () -> 1)
-                                    .description("1 for each policy that is not in effect or that requests bypass")
-                                    .tags(more.and("type", problem.getType(), "reason", problem.getReason()))
-                                    .register(registry))
-                            .toList());
+        if (gone) {
+            return;
         }
+        List<Meter> meters = new ArrayList<>(rejectedLoads(object));
+        for (Condition problem : problems(object)) {
+            meters.add(Gauge.builder(NAME, () -> 1)
+                    .description("1 for each policy that is not in effect or that requests bypass")
+                    .tags(policy.and("rediscluster", clusters(PolicyIndexer.read(object))))
+                    .tags("type", problem.getType(), "reason", problem.getReason())
+                    .register(registry));
+        }
+        if (!meters.isEmpty()) {
+            shown.put(policy, meters);
+        }
+    }
+
+    private List<Gauge> rejectedLoads(HasMetadata object) {
+        if (!(object instanceof CachePolicy policy)
+                || policy.getStatus() == null
+                || policy.getStatus().getCaches() == null) {
+            return List.of();
+        }
+        return policy.getStatus().getCaches().stream()
+                .filter(cache -> cache.getRejectedLoads() != null && cache.getRejectedLoads() > 0)
+                .map(cache -> Gauge.builder("redtier.policy.cache.rejected.loads", cache::getRejectedLoads)
+                        .description("Reads that the loadLimit of a cache has rejected in a recent minute")
+                        .tag("namespace", policy.getMetadata().getNamespace())
+                        .tag("name", policy.getMetadata().getName())
+                        .tag("cache", cache.getName())
+                        .register(registry))
+                .toList();
     }
 
     /** To be called when another operator may act from now on. */

@@ -121,6 +121,9 @@ final class RecentActivity {
         status.setReads(rounded(reads));
         status.setLoads(rounded(counts.loads()));
         status.setStampedesAverted(rounded(counts.stampedesAverted()));
+        status.setLoadsInFlight(rounded(counts.loadsInFlight()));
+        status.setSharedLoads(rounded(counts.sharedLoads()));
+        status.setRejectedLoads(rounded(counts.rejectedLoads()));
         if (topKeys && !counts.hotKeys().isEmpty()) {
             status.setHotKeys(counts.hotKeys().entrySet().stream()
                     .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
@@ -150,6 +153,9 @@ final class RecentActivity {
                             bare.setReads(cache.getReads());
                             bare.setLoads(cache.getLoads());
                             bare.setStampedesAverted(cache.getStampedesAverted());
+                            bare.setLoadsInFlight(cache.getLoadsInFlight());
+                            bare.setSharedLoads(cache.getSharedLoads());
+                            bare.setRejectedLoads(cache.getRejectedLoads());
                             bare.setLastReported(cache.getLastReported());
                             return bare;
                         })
