@@ -44,6 +44,7 @@ nav:
       - tags.md
       - sidecar.md
       - local-api.md
+      - origin.md
       - queue-operations.md
       - external-redis.md
       - patterns.md
