@@ -12,6 +12,8 @@ spec:
       ttl: 1h
       negativeTtl: 30s
       warmUp: {limit: 100}
+      # Half of an instance's connections, so that payments still get one when the cache is empty or Redis is down.
+      loadLimit: {maxConcurrent: 4}
   locks:
     payment:
       lease: 10s

@@ -13,7 +13,7 @@ export class History {
   #subjects = new Map();  // by meter: what it is about
 
   /** Takes in an answer of /figures. */
-  add(instances, at) {
+  add(instances, at, redisAvailable) {
     const totals = new Map(this.#samples.at(-1)?.totals);
     for (const figures of instances) {
       const before = this.#seen.get(figures.instance);
@@ -25,16 +25,20 @@ export class History {
         const gain = value >= earlier ? value - earlier : value;  // it was restarted under its old name
         totals.set(name, (totals.get(name) ?? 0) + gain);
         // What an instance counted before it was heard of did not happen just now.
-        if (!before) this.#samples.forEach(sample => sample.totals.set(name, (sample.totals.get(name) ?? 0) + value));
+        // Without Redis, other instances report late. Their counts are spread over the time since their last report.
+        for (const sample of this.#samples) {
+          const share = before ? Math.max(0, (sample.at - before.heard) / (at - before.heard)) : 1;
+          if (share > 0) sample.totals.set(name, (sample.totals.get(name) ?? 0) + gain * share);
+        }
       }
-      this.#seen.set(figures.instance, {at: figures.at, values: now, levels});
+      this.#seen.set(figures.instance, {at: figures.at, heard: at, values: now, levels});
     }
     // What is 0 is not sent.
     for (const name of totals.keys()) if (LEVELS.has(name.split('|')[0])) totals.set(name, 0);
     for (const {instance} of instances) {
       this.#seen.get(instance).levels.forEach((value, name) => totals.set(name, Math.max(value, totals.get(name) ?? 0)));
     }
-    this.#samples.push({at, totals});
+    this.#samples.push({at, totals, redisAvailable});
     while (at - this.#samples[0].at > KEPT_MS) this.#samples.shift();
   }
 
@@ -63,6 +67,18 @@ export class History {
     const last = this.#samples.at(-1);
     const first = this.#samples.find(sample => last.at - sample.at <= WINDOW_MS);
     return sum(last, meter, subject, results) - sum(first, meter, subject, results);
+  }
+
+  /** Returns the periods in which Redis was unavailable. */
+  outages() {
+    const periods = [];
+    this.#samples.forEach((sample, i) => {
+      if (sample.redisAvailable || i === 0) return;
+      const from = this.#samples[i - 1].at;
+      if (periods.at(-1)?.to === from) periods.at(-1).to = sample.at;
+      else periods.push({from, to: sample.at});
+    });
+    return periods;
   }
 
   /** For each sample but the first ones what `measure` makes of what was counted in the three before it. */

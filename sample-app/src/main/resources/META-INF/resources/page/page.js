@@ -6,6 +6,7 @@ import {drawBar, drawLines} from './chart.js';
 const EVERY_MS = 1000;
 const HITS = ['hit', 'negative_hit', 'near_hit', 'stale'];
 const LOADS = ['load', 'bulk_miss', 'bypass'];
+const SHARED = ['shared', 'stampede_averted'];
 const CALLS = 'redtier.cache.calls', DECISIONS = 'redtier.limit.decisions', LOCKS = 'redtier.lock.calls';
 
 const history = new History();
@@ -16,9 +17,10 @@ const percent = share => `${(100 * share).toFixed(share > 0.99 && share < 1 ? 2 
 const millis = seconds => `${(1000 * seconds).toFixed(seconds < 0.01 ? 2 : 0)} ms`;
 
 function show(figures) {
-  history.add(figures.instances, performance.now());
+  history.add(figures.instances, performance.now(), Object.values(figures.clusters).every(Boolean));
   policies = figures.policies;
   at('summary').textContent = summary(figures);
+  showTraffic();
   showCaches();
   showLatency();
   showLimits();
@@ -45,33 +47,42 @@ function summary({instances, clusters}) {
   const silent = Object.keys(clusters).filter(name => !clusters[name]);
   const who = instances.length === 1 ? '1 instance' : `${instances.length} instances`;
   return `${who}: ${instances.map(each => each.instance).join(', ')}. `
-    + (silent.length ? `Redis ${silent.join(', ')} does not answer; the shop goes on without.` : 'Redis answers.');
+    + (silent.length ? `Redis ${silent.join(', ')} is unavailable, and the shop keeps serving.` : 'Redis is available.');
 }
 
-function sumOf(count, results) {
-  return history.subjects(CALLS).reduce((all, cache) => all + count(CALLS, cache, ...results), 0);
+/**
+ * Returns the figures of the product cache.
+ * @param {(meter: string, subject: string, ...results: string[]) => number} count
+ */
+function products(count) {
+  const of = (...results) => count(CALLS, 'products', ...results);
+  // No request waits for a refresh.
+  const requests = Math.max(0, of(...HITS, ...LOADS, 'shared', 'rejected') - of('refresh'));
+  return {requests, queries: of('load', 'bypass'), hits: of(...HITS), shared: of(...SHARED), rejected: of('rejected')};
 }
 
-function hitRate(count) {
-  // Nobody waited for a load that was made ahead of time.
-  const hits = sumOf(count, HITS), reads = hits + sumOf(count, LOADS) - sumOf(count, ['refresh']);
-  return reads > 0 ? hits / reads : null;
+function showTraffic() {
+  const {requests, queries, hits, shared, rejected} = products((...what) => history.lately(...what));
+  at('requests').textContent = whole(requests);
+  at('queries').textContent = whole(queries);
+  at('hit-rate').textContent = requests > 0 ? percent(hits / requests) : '–';
+  at('shared').textContent = whole(shared);
+  at('rejected-loads').textContent = whole(rejected);
+  const lines = ['requests', 'queries'].map(figure => (
+    {points: history.series((gain, seconds) => products(gain)[figure] / seconds), bad: figure === 'queries'}));
+  drawLines(at('traffic-chart'), `${whole(requests)} requests and ${whole(queries)} database queries in the last minute`,
+    lines, 240, history.outages());
 }
 
 function showCaches() {
-  const rate = hitRate((...what) => history.lately(...what));
-  at('hit-rate').textContent = rate === null ? 'none' : percent(rate);
-  drawLines(at('hit-rate-chart'), `Hit rate of the last two minutes; in the last one ${rate === null ? 'no reads' : percent(rate)}`,
-    [{points: history.series(hitRate)}], 1, percent);
-  rows('caches', names('cache', CALLS), cache => [cache, history.total(CALLS, cache, ...HITS),
-    history.total(CALLS, cache, ...LOADS), history.total(CALLS, cache, 'stampede_averted')]);
+  rows('caches', history.subjects(CALLS), cache => [cache, history.total(CALLS, cache, ...HITS),
+    history.total(CALLS, cache, ...LOADS), history.total(CALLS, cache, ...SHARED)]);
 }
 
 function showLatency() {
-  const sources = ['hit', 'stale', 'miss', 'bypass'];
-  const tier = mean('shop.reads', sources), database = mean('redtier.cache.loads', ['count']);
-  const longest = Math.max(tier ?? 0, database ?? 0);
-  for (const [id, time] of [['with-tier', tier], ['without-tier', database]]) {
+  const hit = mean('shop.reads', ['hit', 'stale']), miss = mean('shop.reads', ['miss', 'bypass']);
+  const longest = Math.max(hit ?? 0, miss ?? 0);
+  for (const [id, time] of [['with-tier', hit], ['without-tier', miss]]) {
     drawBar(at(id), time === null ? 'no reads yet' : millis(time), time === null ? 0 : time / longest);
   }
 }
@@ -93,9 +104,7 @@ function showLimits() {
   at('rejected').textContent = whole(rejected);
   const lines = ['allowed', 'rejected'].map(result => (
     {points: history.series((gain, seconds) => all(gain, result) / seconds), bad: result === 'rejected'}));
-  const top = Math.max(10, ...lines.flatMap(line => line.points.map(point => point.value)));
-  drawLines(at('limits-chart'), `Decisions per second in the last two minutes; ${whole(rejected)} refused in the last one`,
-    lines, top, value => `${whole(value)}/s`);
+  drawLines(at('limits-chart'), `Allowed and rejected requests per second; ${whole(rejected)} rejected in the last minute`, lines, 130);
   rows('limits', names('limit', DECISIONS), limit =>
     [limit, history.total(DECISIONS, limit, 'allowed'), bad(history.total(DECISIONS, limit, 'rejected'))]);
 }
@@ -103,7 +112,7 @@ function showLimits() {
 function showPolicies({generation, revision, instances}) {
   const same = instances.filter(instance => instance.generation === generation).length;
   at('revision').textContent = generation === 0
-    ? 'None: products come from PostgreSQL, nothing is limited, and payments are refused.'
+    ? 'None: products come from PostgreSQL, nothing is limited, and payments are rejected.'
     : `Revision ${revision}, generation ${generation}, in ${same} of ${instances.length} instances.`;
   rows('policies', policies, ({name, kind, rule, policy}) => [name, kind, rule, policy]);
 }
@@ -127,7 +136,7 @@ function rows(id, items, cells) {
   });
   if (!made.length) {
     const row = document.createElement('tr'), cell = document.createElement('td');
-    cell.textContent = 'none so far';
+    cell.textContent = 'none yet';
     cell.colSpan = at(id).parentElement.tHead.rows[0].cells.length;
     row.append(cell);
     made.push(row);
@@ -145,7 +154,7 @@ function showTroubles(allowed) {
 async function cause(button) {
   if (button.ariaDisabled === 'true') return;
   buttons.forEach(each => { each.ariaDisabled = 'true'; });
-  at('outcome').textContent = `${button.textContent}: under way…`;
+  at('outcome').textContent = `${button.textContent}: running…`;
   try {
     const response = await fetch(`admin/trouble/${button.dataset.trouble}`, {method: 'POST'});
     const answer = await response.json();
@@ -162,8 +171,8 @@ function outcome({requests, millis: time, slowest, statuses, sources}) {
   const fine = count(statuses, '200'), refused = count(statuses, '429');
   const failed = requests - fine - refused;
   return `${whole(requests)} requests in ${whole(time)} ms, the slowest took ${whole(slowest)} ms. `
-    + `${whole(count(sources, 'miss', 'bypass'))} went to PostgreSQL, the tier answered ${whole(count(sources, 'hit', 'stale'))}`
-    + (refused ? ` and refused ${whole(refused)} with 429` : '') + '. '
+    + `Cache hits: ${whole(count(sources, 'hit', 'stale'))}, misses: ${whole(count(sources, 'miss', 'bypass'))}`
+    + (refused ? `, rejected with 429: ${whole(refused)}` : '') + '. '
     + (failed ? `${whole(failed)} failed.` : 'None failed.');
 }
 

@@ -49,7 +49,7 @@ class PageBrowserIT {
         show(1280, "light");
         browser.call("Page.navigate", Map.of("url", page.toString()));
         eventually(
-                "the first figures", () -> assertThat(browser.text("#summary")).contains("Redis answers"));
+                "the first figures", () -> assertThat(browser.text("#summary")).contains("Redis is available"));
     }
 
     @AfterEach
@@ -81,7 +81,7 @@ class PageBrowserIT {
             browser.call("Input.dispatchKeyEvent", with(enter, "keyDown"));
             browser.call("Input.dispatchKeyEvent", with(enter, "keyUp"));
             eventually("the end of " + trouble, () -> assertThat(browser.text("#outcome"))
-                    .doesNotContain("under way"));
+                    .doesNotContain("running"));
             assertThat(browser.text("#outcome")).containsPattern(outcome).contains("None failed");
         });
     }
@@ -109,22 +109,27 @@ class PageBrowserIT {
         eventually("hits", () -> assertThat(number("caches", "products", 1)).isGreaterThan(hits));
 
         long loads = number("caches", "products", 2);
-        press("expire", "\\d+ went to PostgreSQL");
+        press("expire", "misses: \\d+");
         eventually("loads", () -> assertThat(number("caches", "products", 2)).isGreaterThan(loads + 100));
 
         long waited = number("caches", "products", 3);
-        press("stampede", " 1 went to PostgreSQL");
+        press("stampede", "misses: 1\\.");
         eventually("averted loads", () -> assertThat(number("caches", "products", 3))
                 .isGreaterThan(waited));
 
         long refused = number("limits", "per-user", 2);
-        press("burst", "refused 195 with 429");
+        press("burst", "rejected with 429: 195");
         eventually("refused requests", () -> assertThat(number("limits", "per-user", 2))
                 .isGreaterThanOrEqualTo(refused + 195));
 
         press("pause", "1,000 requests in");
         eventually(
-                "the pause is over", () -> assertThat(browser.text("#summary")).contains("Redis answers"));
+                "the pause is over", () -> assertThat(browser.text("#summary")).contains("Redis is available"));
+        assertThat(browser.text("#queries")).isNotEqualTo("0");
+        assertThat(browser.evaluate("document.querySelectorAll('#traffic-chart polyline').length")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(browser.text("#caches")).as("unused caches are hidden").doesNotContainPattern("(?m)\\t0\\t0\\t0$");
         assertThat(browser.text("#hit-rate")).endsWith("%");
         assertThat(browser.text("#with-tier")).endsWith("ms");
         assertThat(browser.text("#without-tier")).endsWith("ms");

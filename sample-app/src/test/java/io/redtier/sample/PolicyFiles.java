@@ -78,6 +78,7 @@ public final class PolicyFiles implements AutoCloseable {
                     "visitor-numbers": {"cluster": "shop/shop", "policy": "shop/community", "keyPrefix": "community:", "ttl": "24h"},
                     "products": {"cluster": "shop/shop", "policy": "shop/catalog", "keyPrefix": "catalog:",
                     "strategy": "CacheAside", "ttl": "1h", "ttlJitterPercent": 10, "negativeTtl": "30s",
+                    "loadLimit": {"maxConcurrent": 4, "queueTimeout": "30s"},
                     "stampedeProtection": {"mode": "Lock", "lease": "10s", "maxWait": "30s", "beta": 1.0},
                     "storage": {"format": "Json", "maxValueSize": "1Mi"}, "readFrom": "Primary",
                     "onRedisFailure": {"mode": "%s"}, "invalidation": "Delete", "warmUp": {"limit": 100}},

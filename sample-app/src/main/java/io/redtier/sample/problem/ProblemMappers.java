@@ -2,6 +2,7 @@ package io.redtier.sample.problem;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimitProblem;
 import io.redtier.runtime.RateLimitedException;
@@ -76,6 +77,18 @@ public class ProblemMappers {
                         "the cache cannot be reached, and its policy spares the database then; try again in "
                                 + ProblemException.seconds(CACHE_RETRY) + " s"),
                 CACHE_RETRY));
+    }
+
+    @ServerExceptionMapper
+    Response load(LoadRejectedException failure) {
+        LOG.debug(failure.getMessage());
+        return problem(ProblemException.temporary(
+                Problem.of(
+                        "load-rejected",
+                        "Too many loads",
+                        503,
+                        "the database is busy; try again in " + ProblemException.seconds(DATABASE_RETRY) + " s"),
+                DATABASE_RETRY));
     }
 
     @ServerExceptionMapper
