@@ -58,10 +58,11 @@ class LiveConfigIT {
             List<String> pods = uids(shop);
             awaitDirective(shop, "timeout", "100");
 
-            shop.apply(SENTINEL.formatted(
-                    "32Mi",
-                    "allkeys-lru",
-                    "timeout: \"200\", client-query-buffer-limit: 2mb, min-replicas-to-write: \"1\""));
+            shop.apply(
+                    SENTINEL.formatted(
+                            "32Mi",
+                            "allkeys-lru",
+                            "timeout: \"200\", lazyfree-lazy-eviction: \"yes\", client-query-buffer-limit: 2mb, min-replicas-to-write: \"1\""));
             awaitDirective(shop, "timeout", "200");
             awaitDirective(shop, "maxmemory", String.valueOf(32 << 20));
             awaitDirective(shop, "maxmemory-policy", "allkeys-lru");
@@ -98,6 +99,7 @@ class LiveConfigIT {
 
             shop.apply(SENTINEL.formatted("32Mi", "allkeys-lru", ""));
             awaitDirective(shop, "timeout", "0");
+            awaitDirective(shop, "lazyfree-lazy-eviction", "no");
             awaitDirective(shop, "min-replicas-to-write", "0");
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");
             assertThat(file(shop)).doesNotContain("timeout");

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.config;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ public record AcceptedConfig(
         put(notes, ConfigChange.LEARNED, learned);
         put(notes, ConfigChange.RETURNING, everywhere ? "" : String.join(",", change.returning()));
         put(notes, ConfigChange.RESTART, change.restart());
+        put(notes, ConfigChange.EARLIER, change.earlier().isEmpty() ? "" : Serialization.asJson(change.earlier()));
         return new AcceptedConfig(change.wanted(), change.atStart(), change.restart(), notes);
     }
 

@@ -1,12 +1,18 @@
 package io.redtier.operator.rediscluster.config;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -18,13 +24,15 @@ import java.util.stream.Collectors;
  * @param atStart directives that only a start takes up
  * @param returning names of directives that were taken out of the spec and may not be back at their default everywhere
  * @param restart changes whenever pods have to be restarted for a directive to go back to a default nobody knows
+ * @param earlier the values that Redis nodes had before the spec set them, for directives without a known default
  */
 public record ConfigChange(
         SortedMap<String, String> wanted,
         SortedMap<String, String> inForce,
         SortedMap<String, String> atStart,
         SortedSet<String> returning,
-        String restart) {
+        String restart,
+        SortedMap<String, String> earlier) {
 
     /** Annotation: names of directives that a node has refused to change. */
     public static final String LEARNED = "redtier.io/directives-at-start";
@@ -34,6 +42,9 @@ public record ConfigChange(
 
     /** Annotation: the generation for which pods were last to be restarted. */
     public static final String RESTART = "redtier.io/restart-for-generation";
+
+    /** Annotation: {@link #earlier} as a JSON object. */
+    public static final String EARLIER = "redtier.io/directives-before";
 
     /**
      * @param live what fields other than {@code spec.config} set and nodes may take
@@ -62,16 +73,52 @@ public record ConfigChange(
         returning.removeAll(starters);
         // Where it is no longer the same for all, each pod has its own.
         returning.remove(RedisConf.MAXMEMORY);
-        boolean unknown = inForce.keySet().stream()
-                .anyMatch(name ->
-                        returning.contains(name) && Directives.defaultOf(name).isEmpty());
-        returning.removeIf(name -> Directives.defaultOf(name).isEmpty());
+        Set<String> identities =
+                wanted.keySet().stream().map(Directives::identity).collect(Collectors.toSet());
+        returning.removeIf(name -> identities.contains(Directives.identity(name)));
+        SortedMap<String, String> earlier = new TreeMap<>();
+        Map<?, ?> noted =
+                notes.containsKey(EARLIER) ? Serialization.unmarshal(notes.get(EARLIER), Map.class) : Map.of();
+        noted.forEach((name, value) -> earlier.put(String.valueOf(name), String.valueOf(value)));
+        earlier.keySet().removeIf(name -> !wanted.containsKey(name) && !returning.contains(name));
+        Predicate<String> hasNoDefault = name -> !Directives.hasKnownDefault(name) && !earlier.containsKey(name);
+        boolean unknown =
+                inForce.keySet().stream().anyMatch(name -> returning.contains(name) && hasNoDefault.test(name));
+        returning.removeIf(hasNoDefault);
         return new ConfigChange(
                 wanted,
                 inForce,
                 atStart,
                 returning,
-                unknown ? String.valueOf(generation) : notes.getOrDefault(RESTART, ""));
+                unknown ? String.valueOf(generation) : notes.getOrDefault(RESTART, ""),
+                earlier);
+    }
+
+    /**
+     * Returns the same change with the present values of the directives that it adds, unless their defaults are known. This
+     * covers the directives of modules and of later servers.
+     *
+     * @param present the directives of each Redis node before the change
+     */
+    public ConfigChange withEarlierValues(Collection<Map<String, String>> present) {
+        SortedMap<String, String> all = new TreeMap<>(earlier);
+        wanted.forEach((name, value) -> {
+            if (inForce.containsKey(name)
+                    || Directives.hasKnownDefault(name)
+                    || !RefusedDirectives.in(Map.of(name, value)).isEmpty()) {
+                return;
+            }
+            List<String> values = present.stream()
+                    .map(node -> node.get(name))
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .toList();
+            // An interrupted reconciliation may have set the wanted value already.
+            if (values.size() == 1 && !values.get(0).equals(ConfigFile.unquoted(value))) {
+                all.putIfAbsent(name, values.get(0));
+            }
+        });
+        return new ConfigChange(wanted, inForce, atStart, returning, restart, all);
     }
 
     /** The directives to look at on each node. */
@@ -82,10 +129,14 @@ public record ConfigChange(
         return names;
     }
 
-    /** What every node is to have when the change is taken, beside what differs by pod. */
-    public SortedMap<String, String> target() {
+    /** Returns what a Redis or Valkey node is to have after the change, except for what differs by pod. */
+    public SortedMap<String, String> target(boolean valkey) {
         SortedMap<String, String> target = new TreeMap<>(wanted);
-        returning.forEach(name -> target.put(name, Directives.defaultOf(name).orElseThrow()));
+        returning.forEach(name -> target.put(
+                name,
+                Optional.ofNullable(RedisConf.OWN_DEFAULTS.get(name))
+                        .or(() -> Directives.defaultOf(name, valkey))
+                        .orElseGet(() -> earlier.get(name))));
         return target;
     }
 
@@ -104,7 +155,7 @@ public record ConfigChange(
 
     /** The same with the previous directives for running nodes. */
     public ConfigChange withPreviousDirectives() {
-        return inForce.isEmpty() ? this : new ConfigChange(inForce, inForce, atStart, returning, restart);
+        return inForce.isEmpty() ? this : new ConfigChange(inForce, inForce, atStart, returning, restart, earlier);
     }
 
     /** Whether the spec asks for something else than what is in force. */

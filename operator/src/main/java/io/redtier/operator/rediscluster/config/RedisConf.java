@@ -49,6 +49,9 @@ public final class RedisConf {
     /** From this value on, {@link #REPLICAS_TO_WRITE} is the fence of a cut-over to another RedisCluster. */
     public static final long SOURCE_FENCE = 1_000_000_000;
 
+    /** The directives that {@code spec.config} may override, and whose value differs from the server's default otherwise. */
+    static final Map<String, String> OWN_DEFAULTS = Map.of("repl-diskless-sync-delay", "0");
+
     private RedisConf() {}
 
     /** Returns the directives that must not be reset on a node with these values, because they fence it as a source. */
@@ -70,7 +73,7 @@ public final class RedisConf {
         lines.add("protected-mode no");
         lines.add("daemonize no");
         lines.add("logfile \"\"");
-        lines.add("repl-diskless-sync-delay 0");
+        OWN_DEFAULTS.forEach((name, value) -> lines.add(name + " " + value));
         switch (cluster.getSpec().getPersistence().getMode()) {
             case None -> lines.add("save \"\"").add("appendonly no").add("rdb-del-sync-files yes");
             case Snapshot -> lines.add("save 3600 1 300 100 60 10000").add("appendonly no");

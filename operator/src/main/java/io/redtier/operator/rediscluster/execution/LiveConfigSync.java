@@ -90,12 +90,11 @@ public class LiveConfigSync {
                 .filter(node -> node.isUp() && !node.terminating())
                 .sorted(Comparator.comparing(NodeView::isPrimary))
                 .toList();
-        String what = change.target() + " "
+        String what = change.target(false) + " "
                 + up.stream().map(node -> node.data().version()).collect(Collectors.toCollection(TreeSet::new));
         Optional<String> before = Optional.ofNullable(refusals.get(credentials.clusterUid()))
                 .filter(refusal -> refusal.what().equals(what))
                 .map(Refusal::message);
-        SortedMap<String, String> target = before.isEmpty() ? change.target() : change.inForce();
         Set<String> learned = new TreeSet<>();
         List<Step> done = new ArrayList<>();
         SortedMap<String, String> unknown = new TreeMap<>();
@@ -105,7 +104,8 @@ public class LiveConfigSync {
                 .map(NodeView::pod)
                 .collect(Collectors.toCollection(ArrayList::new));
         for (NodeView node : up) {
-            SortedMap<String, String> own = new TreeMap<>(target);
+            SortedMap<String, String> own =
+                    new TreeMap<>(before.isEmpty() ? change.target(node.data().valkey()) : change.inForce());
             own.putAll(byPod.getOrDefault(node.pod(), Map.of()));
             if (before.isPresent()) {
                 // Nothing of a spec that was refused.

@@ -140,7 +140,7 @@ public final class ConfigReconciliation {
         boolean untried = !synced.asked() && !pods.ready().isEmpty();
         ConfigChange taken = untried
                 ? change.withPreviousDirectives()
-                : NodeConfig.change(cluster, context, tls.on(), synced.learned());
+                : NodeConfig.change(cluster, context, tls.on(), synced.learned()).withEarlierValues(readings.all().values());
         AcceptedConfig untold = AcceptedConfig.of(
                 taken,
                 synced.everywhere() && nodes.size() == observation.nodes().size());

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -61,15 +62,20 @@ class DirectivesIT {
     @EnumSource
     void theDefaultsAreThoseOfRedis(ServerLine server) throws IOException {
         start(server);
-        Set<String> known = new TreeSet<>(Directives.known());
-        if (server == ServerLine.VALKEY_9_1) {
-            assertThat(redis.configGet("dynamic-hz")).isEmpty();
-            known.remove("dynamic-hz");
-        }
-        assertThat(known).allSatisfy(name -> {
-            String is = redis.configGet(name).get(name);
-            redis.configSet(name, Directives.defaultOf(name).orElseThrow());
-            assertThat(redis.configGet(name)).as(name).containsEntry(name, is);
+        boolean valkey = redis.info("server").contains("valkey_version");
+        Map<String, String> defaults = new TreeMap<>(redis.configGet("*"));
+        defaults.keySet().retainAll(DirectiveNames.canonical(defaults).keySet());
+        defaults.keySet().removeAll(Directives.AT_START);
+        defaults.keySet()
+                .removeIf(name -> !Directives.hasKnownDefault(name)
+                        && !RefusedDirectives.in(Map.of(name, "1")).isEmpty());
+        // Only a server that was built with RDMA can set it.
+        defaults.remove("rdma-bind");
+
+        assertThat(defaults).hasSizeGreaterThan(90).allSatisfy((name, value) -> {
+            assertThat(Directives.defaultOf(name, valkey)).as(name).isPresent();
+            redis.configSet(name, Directives.defaultOf(name, valkey).orElseThrow());
+            assertThat(redis.configGet(name)).as(name).containsEntry(name, value);
         });
     }
 

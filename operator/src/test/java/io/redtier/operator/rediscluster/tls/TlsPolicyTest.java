@@ -56,11 +56,11 @@ class TlsPolicyTest {
         ConfigMap map = ConfigurationMap.desired(cluster, 3, NodeConfig.initial(cluster));
 
         cluster.getSpec().setTls(null);
-        assertThat(change(cluster, map, true).target()).containsEntry("tls-protocols", "TLSv1.3");
-        assertThat(change(cluster, map, false).target()).containsEntry("tls-protocols", "");
+        assertThat(change(cluster, map, true).target(false)).containsEntry("tls-protocols", "TLSv1.3");
+        assertThat(change(cluster, map, false).target(false)).containsEntry("tls-protocols", "");
 
         cluster.getSpec().setTls(new TlsSpec());
-        assertThat(change(cluster, map, true).target()).containsEntry("tls-protocols", "");
+        assertThat(change(cluster, map, true).target(false)).containsEntry("tls-protocols", "");
         assertThat(change(cluster, map, true).restart()).isEmpty();
     }
 
