@@ -58,6 +58,11 @@ final class ContainerRuntime implements AutoCloseable {
         return bubblewrap.javaHome();
     }
 
+    /** Changes the memory limit of a running container, in bytes. */
+    void limit(ContainerProcess process, long bytes) {
+        memory.add(process, bytes);
+    }
+
     /**
      * Starts a container and returns when its program runs.
      *

@@ -25,6 +25,7 @@ final class PodContext {
     private final PodVolumes volumes;
     private final ContainerFactory factory;
     private volatile Pod pod;
+    private volatile Allocation allocation;
     private PodNetwork network;
     private long configChangesSeen;
     private Instant refreshDue = Instant.MIN;
@@ -32,6 +33,7 @@ final class PodContext {
     PodContext(Node node, Pod pod, String ip) {
         this.node = node;
         this.pod = pod;
+        this.allocation = Allocation.of(pod);
         this.ip = ip;
         this.files = new PodFiles(pod, node.pods(), node.logs());
         VolumeContent content =
@@ -54,6 +56,11 @@ final class PodContext {
     /** Takes over what the API server has now: labels, annotations, status. */
     void update(Pod latest) {
         pod = latest;
+        allocation = allocation.next(latest);
+    }
+
+    Allocation allocation() {
+        return allocation;
     }
 
     Pod pod() {
@@ -139,7 +146,9 @@ final class PodContext {
     }
 
     synchronized ContainerSpec spec(Container container) throws ContainerConfigException, IOException {
-        return factory.spec(pod, container, ip, network == null ? List.of() : network.enter());
+        Allocation granted = allocation;
+        return factory.spec(
+                granted.applyTo(pod), granted.applyTo(container), ip, network == null ? List.of() : network.enter());
     }
 
     /** Deletes all but logs and claims. */
@@ -154,7 +163,7 @@ final class PodContext {
     }
 
     void containerEvent(Container container, String type, String reason, String message) {
-        String kind = pod.getSpec().getContainers().contains(container) ? "containers" : "initContainers";
+        String kind = allocation.byContainer().containsKey(container.getName()) ? "containers" : "initContainers";
         String fieldPath = "spec.%s{%s}".formatted(kind, container.getName());
         node.events().record(pod, fieldPath, type, reason, message);
     }

@@ -76,14 +76,18 @@ final class PodWorker {
             boolean annotated = !Objects.equals(
                     context.pod().getMetadata().getAnnotations(),
                     latest.getMetadata().getAnnotations());
+            boolean resized = !Allocation.of(latest).equals(Allocation.of(context.pod()));
             context.update(latest);
+            if (resized) {
+                applyMemoryLimits();
+            }
             if (annotated && prepared && !stopping) {
                 // As a real kubelet does, which syncs a pod after each change.
                 context.invalidateVolumes();
                 refresh.cancel(false);
                 refresh();
             }
-            if (PodStatuses.givenUp(latest)) {
+            if (PodStatuses.givenUp(latest) || resized) {
                 writeStatus();
             }
             if (latest.getMetadata().getDeletionTimestamp() != null) {
@@ -91,6 +95,13 @@ final class PodWorker {
                         .orElseGet(() -> context.grace().toSeconds())));
             }
         });
+    }
+
+    private void applyMemoryLimits() {
+        context.allocation().byContainer().forEach((name, resources) -> process(name)
+                .ifPresent(process -> Optional.ofNullable(resources.getLimits().get("memory"))
+                        .ifPresent(limit -> node.runtime()
+                                .limit(process, limit.getNumericalAmount().longValue()))));
     }
 
     /** The API server no longer has the pod. */
@@ -261,6 +272,7 @@ final class PodWorker {
         var observed = new PodStatuses.Observed(
                 containers.initStatuses(), containers.mainStatuses(), context.ip(), node.ip(), created);
         var status = PodStatuses.of(pod, observed, node.clock().instant());
+        context.allocation().report(status);
         try {
             if (node.statusPatch().write(pod, status)) {
                 Pod next = new PodBuilder(pod).withStatus(status).build();

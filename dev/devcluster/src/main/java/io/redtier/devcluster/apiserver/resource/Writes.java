@@ -163,6 +163,9 @@ public final class Writes {
             Metadata.of(result).set("managedFields", wanted.path("metadata").path("managedFields"));
             return admission.updateStatus(kind, result, old);
         }
+        if (target.subresource().equals("resize")) {
+            PodResize.restrict(kind, wanted, old);
+        }
         if (kind.hasStatus()) {
             wanted.remove("status");
             if (old.has("status")) {

@@ -44,7 +44,7 @@ public final class Subresources {
             return Optional.of(accessReviews.answer(request, target));
         }
         return switch (target.subresource()) {
-            case "", "status", "ephemeralcontainers" -> Optional.empty();
+            case "", "status", "ephemeralcontainers", "resize" -> Optional.empty();
             case "scale" -> Optional.of(scale.handle(request, target));
             case "log" -> Optional.of(logs.read(request, target));
             case "eviction" -> Optional.of(eviction.evict(request, target));
