@@ -44,6 +44,13 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
+  # In-place resizing of Redis pods. The revisions show whether a pod's template has changed only in CPU and memory.
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
+  - apiGroups: [apps]
+    resources: [controllerrevisions]
+    verbs: [get]
   # Pods of apps that were started without the sidecar that they ask for, as disruption budgets admit.
   - apiGroups: [""]
     resources: [pods/eviction]

@@ -26,6 +26,7 @@ public interface EventReasons {
         EventReason REPLICA_ATTACHED = normal("ReplicaAttached", "A replica is in sync with its primary.");
         EventReason REPLICA_RELEASED = normal("ReplicaReleased", "A spare replica was reset and left the cluster.");
         EventReason POD_RESTARTED = normal("PodRestarted", "The operator restarted a pod.");
+        EventReason POD_RESIZED = normal("PodResized", "A Redis pod got other CPU or memory without a restart.");
         EventReason SENTINEL_CONFIGURED =
                 normal("SentinelConfigured", "A sentinel was configured to monitor the primary.");
         EventReason SENTINEL_RESET = normal("SentinelReset", "A sentinel was reset.");

@@ -163,6 +163,9 @@ public interface RedisClusterConditions {
         Reason RESTART_NEEDS_APPROVAL = TYPE.warning(
                         "RestartNeedsApproval", "A required restart could lose data and requires approval.")
                 .stalls();
+        Reason RESIZE_PENDING = TYPE.warning(
+                "ResizePending",
+                "Kubernetes cannot give a Redis pod the requested CPU or memory. The pod keeps running with its resources.");
         Reason MAINTENANCE_PENDING = TYPE.isFalse(
                         "MaintenancePending", "The change is waiting for the maintenance window.")
                 .mayLast();

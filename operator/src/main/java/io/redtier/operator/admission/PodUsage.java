@@ -17,7 +17,12 @@ import java.util.stream.Stream;
  *
  * @param defaults the LimitRanges that will apply to the pod; {@link NamespaceLimits#NONE} for an existing pod
  */
-record PodUsage(PodSpec pod, NamespaceLimits defaults) {
+public record PodUsage(PodSpec pod, NamespaceLimits defaults) {
+
+    /** Returns how much of a resource an existing pod reserves on its Kubernetes node. */
+    public static BigDecimal requested(PodSpec pod, String resource) {
+        return new PodUsage(pod, NamespaceLimits.NONE).of(resource);
+    }
 
     /** Returns the usage under a name of {@code spec.hard}, such as {@code limits.memory}. */
     BigDecimal of(String name) {

@@ -3,7 +3,9 @@ package io.redtier.operator.rediscluster;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
@@ -15,6 +17,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
@@ -26,10 +29,13 @@ import io.redtier.operator.rediscluster.observation.UnreadyNodes;
 import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.resize.InPlaceResize;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
+import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
+import io.redtier.operator.status.EventRecorder;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,6 +43,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Adds to the plan which pods are to be replaced, and takes out what waits for the maintenance window. Thread-safe. */
@@ -46,14 +53,16 @@ final class RolloutStep {
     private final Clock clock;
     private final Duration progressDeadline;
     private final SpreadStep spread;
+    private final InPlaceResize resize;
     private final RejectedPods rejected;
     private final UnreadyNodes unreadyNodes = new UnreadyNodes();
 
-    RolloutStep(ClusterMemory memory, RejectedPods rejected, Clock clock, OperatorConfig config) {
+    RolloutStep(ClusterMemory memory, RejectedPods rejected, EventRecorder events, Clock clock, OperatorConfig config) {
         this.rejected = rejected;
         this.clock = clock;
         this.progressDeadline = config.rediscluster().progressDeadline();
         this.spread = new SpreadStep(memory, clock);
+        this.resize = new InPlaceResize(memory, clock, (cluster, message) -> events.record(cluster, ClusterEvent.POD_RESIZED, message));
     }
 
     void reportMaintenance(Reconciliation pass) {
@@ -66,11 +75,17 @@ final class RolloutStep {
         Context<RedisCluster> context = pass.context;
         Observed seen = pass.observed;
         Maintenance maintenance = pass.spec.maintenance();
-        Rollout rollout = Rollout.of(cluster, context);
-        ClusterObservation rolling = seen.nodes()
+        Set<StatefulSet> sets = context.getSecondaryResources(StatefulSet.class);
+        Set<Pod> pods = context.getSecondaryResources(Pod.class);
+        Rollout rollout = Rollout.of(cluster, sets, pods, context);
+        InPlaceResize.Result resized = ClusterPods.redisSet(cluster, sets)
+                .map(set -> resize(pass, set, pods, rollout.rollingUpdate().data()))
+                .orElse(InPlaceResize.Result.NONE);
+        ClusterObservation updating = seen.nodes()
                 .defer(maintenance.topology())
-                .with(rollout.rollingUpdate(), maintenance.window(), progressDeadline, clock.instant())
+                .with(rollout.rollingUpdate().keeping(resized.kept()), maintenance.window(), progressDeadline, clock.instant())
                 .withDeferred(maintenance.changes(cluster, context));
+        ClusterObservation rolling = resized.approval().map(updating::awaiting).orElse(updating);
         VolumeReplacement.Result volumes = VolumeReplacement.plan(
                 cluster,
                 rolling,
@@ -91,6 +106,7 @@ final class RolloutStep {
         Optional<BlockingError> error = pass.error
                 .filter(found -> found.reason() != ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS)
                 .or(() -> rejection(cluster, check, withheld.values(), context))
+                .or(resized::pending)
                 .or(() -> pass.error);
         KubernetesFaults faults = new KubernetesFaults(
                 volumes.problem(),
@@ -115,6 +131,20 @@ final class RolloutStep {
                                 .with(faults))
                         .orElse(state)
                 : state;
+    }
+
+    private InPlaceResize.Result resize(Reconciliation pass, StatefulSet set, Set<Pod> pods, RollingSet rolling) {
+        ClusterObservation nodes = pass.observed.nodes();
+        return resize.apply(
+                new InPlaceResize.Subject(
+                        pass.cluster,
+                        set,
+                        pods,
+                        rolling,
+                        pass.context.getSecondaryResources(PersistentVolumeClaim.class),
+                        nodes.onlyCopies(),
+                        nodes.topology().sole()),
+                pass.context.getClient());
     }
 
     /** Returns whether a step is a switchover, not requested by a user, to a pod that clients may not find by name yet. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.crds.backup.BackupPhase;
@@ -62,7 +61,7 @@ class OperationPairsChaosIT {
     private boolean tls = true;
     private boolean userCertificate;
     private int replicas = 2;
-    private int cpu = 10;
+    private int revision;
     private int round;
 
     @AfterEach
@@ -159,16 +158,11 @@ class OperationPairsChaosIT {
                         "the replicas are there", () -> shop.pods(Labels.REDIS).size() == replicas + 1);
             }
             case ROLLING_UPDATE -> {
-                cpu++;
+                revision++;
                 shop.apply(spec());
                 yield () -> awaitThat("all pods are replaced", () -> shop.pods(Labels.REDIS).stream()
-                        .allMatch(pod -> new Quantity(cpu + "m")
-                                .equals(pod.getSpec()
-                                        .getContainers()
-                                        .get(0)
-                                        .getResources()
-                                        .getRequests()
-                                        .get("cpu"))));
+                        .allMatch(pod -> String.valueOf(revision)
+                                .equals(pod.getMetadata().getAnnotations().get("example.com/revision"))));
             }
             case CLOSED_WINDOW -> shop::awaitApplied;
             case PRIMARY_KILLED -> {
@@ -228,8 +222,8 @@ class OperationPairsChaosIT {
                 memory: {maxMemory: 64Mi, policy: noeviction}
                 sentinel: {downAfter: 5s, failoverTimeout: 5s}
                 replicas: %s
-                resources: {requests: {cpu: %sm}}
-                """.formatted(replicas, cpu)
+                podTemplate: {metadata: {annotations: {example.com/revision: "%s"}}}
+                """.formatted(replicas, revision)
                 + MaintenanceIT.closed()
                 + (!tls ? "" : userCertificate ? "tls: {secretRef: {name: company}}\n" : "tls: {enabled: true}\n");
     }

@@ -85,7 +85,7 @@ class SeveralChangesIT {
             }
             app.assertNoneIsLost();
 
-            shop.apply(CLUSTER.formatted(0, 144));
+            shop.apply(CLUSTER.formatted(0, 112));
             shop.awaitCondition("ConfigurationApplied", "False", "RestartNeedsApproval");
             app.assertNoneIsLost();
         }

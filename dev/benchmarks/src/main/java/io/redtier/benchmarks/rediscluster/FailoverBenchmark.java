@@ -119,10 +119,10 @@ public final class FailoverBenchmark implements Callable<Integer> {
     private void roll(String mode, TestCluster cluster, int pauseGoal) throws Exception {
         List<Tally> planned = new ArrayList<>();
         for (int i = 0; i < rolls; i++) {
-            int milliCpus = i + 1;
+            int revision = i + 1;
             planned.add(whileWriting(cluster, mode + "-roll-" + i + "-", () -> {
                 Set<String> before = cluster.pods();
-                cluster.roll(milliCpus);
+                cluster.roll(revision);
                 TestCluster.await("every pod is a new one", () -> {
                     Set<String> now = cluster.pods();
                     return now.size() == before.size() && now.stream().noneMatch(before::contains);

@@ -142,8 +142,8 @@ public final class TestCluster {
     }
 
     /** Changes the pod template, so that every pod is replaced. */
-    void roll(int milliCpus) {
-        change("resources", Map.of("requests", Map.of("cpu", milliCpus + "m")));
+    void roll(int revision) {
+        change("podTemplate", Map.of("metadata", Map.of("annotations", Map.of("example.com/revision", "" + revision))));
     }
 
     /** Asks for another number of shards. */

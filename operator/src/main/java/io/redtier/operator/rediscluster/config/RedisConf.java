@@ -1,13 +1,10 @@
 package io.redtier.operator.rediscluster.config;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.sharding.SourceLayout;
@@ -112,34 +109,29 @@ public final class RedisConf {
     }
 
     /**
-     * The directives that differ by pod, by its name: a percentage is of the memory limit that the pod itself has, which
-     * may be an earlier one than that of the spec. The start script reckons the same.
+     * The directives that differ by pod, by its name: see {@link MaxMemory}.
      *
      * @param barred names of the pods that sentinels are not to promote
      * @param present the directives that the Redis of a pod has
      */
     public static Map<String, Map<String, String>> byPod(
             RedisCluster cluster,
+            MaxMemory maxMemory,
             Collection<Pod> pods,
             Set<String> barred,
             Function<String, Optional<Map<String, String>>> present) {
-        Integer percent = cluster.getSpec().getMemory().getMaxMemoryPercentOfLimit();
         Map<String, String> config = ClusterSpec.config(cluster);
         Map<String, Map<String, String>> all = new HashMap<>();
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
             Map<String, String> own = new HashMap<>();
-            if (percent != null) {
-                limit(pod)
-                        .ifPresent(limit -> own.put(
-                                MAXMEMORY,
-                                floor(limit.multiply(BigDecimal.valueOf(percent))
-                                        .divide(BigDecimal.valueOf(100)))));
-            }
-            Optional.ofNullable(cluster.getSpec().getMemory().getMaxMemory())
-                    .flatMap(wanted -> limit(pod)
-                            .filter(limit -> Quantity.getAmountInBytes(wanted).compareTo(limit) >= 0))
-                    .ifPresent(limit -> own.put(MAXMEMORY, untilReplaced(limit, present.apply(name))));
+            maxMemory
+                    .forPod(
+                            pod,
+                            present.apply(name)
+                                    .map(directives -> directives.get(MAXMEMORY))
+                                    .map(Long::valueOf))
+                    .ifPresent(bytes -> own.put(MAXMEMORY, String.valueOf(bytes)));
             if (ClusterSpec.hasSentinels(cluster)) {
                 own.put(PRIORITY, barred.contains(name) ? "0" : USUAL_PRIORITY);
                 own.put(REPLICAS_TO_WRITE, config.getOrDefault(REPLICAS_TO_WRITE, "0"));
@@ -147,25 +139,6 @@ public final class RedisConf {
             all.put(name, own);
         }
         return all;
-    }
-
-    /** A pod that has a lower limit than its successor would be killed before it had used what the spec gives it. */
-    private static String untilReplaced(BigDecimal limit, Optional<Map<String, String>> present) {
-        return present.map(directives -> directives.get(MAXMEMORY))
-                .map(BigDecimal::new)
-                .filter(bytes -> bytes.signum() > 0 && bytes.compareTo(limit) < 0)
-                .map(RedisConf::floor)
-                .orElseGet(() -> floor(limit.multiply(BigDecimal.valueOf(3)).divide(BigDecimal.valueOf(4))));
-    }
-
-    private static Optional<BigDecimal> limit(Pod pod) {
-        return pod.getSpec().getContainers().stream()
-                .filter(container -> Labels.REDIS.equals(container.getName()))
-                .findFirst()
-                .map(Container::getResources)
-                .map(ResourceRequirements::getLimits)
-                .map(limits -> limits.get("memory"))
-                .map(limit -> Quantity.getAmountInBytes(limit).setScale(0, RoundingMode.FLOOR));
     }
 
     private static String floor(BigDecimal bytes) {

@@ -37,6 +37,9 @@ import java.util.stream.Stream;
  */
 public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sentinels, Set<String> ready) {
 
+    /** The label of a pod that names the revision of its StatefulSet. */
+    public static final String REVISION = "controller-revision-hash";
+
     /** @param zones the zone of each pod; asked for in mode Cluster alone, where the operator spreads the copies */
     public static ClusterPods of(
             RedisCluster cluster,
@@ -81,6 +84,13 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
     /** Those of the StatefulSets that belong to this very RedisCluster. */
     public static List<StatefulSet> owned(RedisCluster cluster, Collection<StatefulSet> statefulSets) {
         return PodOwnership.statefulSets(cluster.getMetadata().getUid(), statefulSets);
+    }
+
+    /** Returns the StatefulSet of the Redis pods; empty if the RedisCluster has none. */
+    public static Optional<StatefulSet> redisSet(RedisCluster cluster, Collection<StatefulSet> statefulSets) {
+        return owned(cluster, statefulSets).stream()
+                .filter(set -> set.getMetadata().getName().equals(ClusterNames.primary(cluster)))
+                .findFirst();
     }
 
     /** One that is to be filled from a snapshot or another claim when its pod finds a machine is not without data. */

@@ -179,7 +179,7 @@ public record ClusterObservation(
     }
 
     /** Returns the same observation, whose rollout waits for an approval. */
-    ClusterObservation awaiting(Problem approval) {
+    public ClusterObservation awaiting(Problem approval) {
         return with(plan.steps(), later, Optional.of(approval));
     }
 
@@ -228,6 +228,18 @@ public record ClusterObservation(
 
     public Set<String> primaries() {
         return topology.groups().stream().map(ReplicationGroup::primary).collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the pods that are not known to share their data with another Redis node or with the source. */
+    public Set<String> onlyCopies() {
+        Set<String> copied = topology.groups().stream()
+                .filter(group -> !group.replicas().isEmpty())
+                .flatMap(group -> Stream.concat(Stream.of(group.primary()), group.replicas().stream()))
+                .collect(Collectors.toSet());
+        return nodes.stream()
+                .filter(node -> !copied.contains(node.pod()) && !node.data().linkUp())
+                .map(NodeView::pod)
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.network.Zones;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
+import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SyncResult;
@@ -115,7 +116,7 @@ public final class ConfigReconciliation {
                 AvailabilityZones.addTo(
                         AnnouncedHostnames.addTo(
                                 RedisConf.byPod(
-                                        cluster, all, observation.sentinels().barred(), readings::of),
+                                        cluster, MaxMemory.of(cluster, context), all, observation.sentinels().barred(), readings::of),
                                 cluster,
                                 readings.all(),
                                 readings::knowsAllHostnames),

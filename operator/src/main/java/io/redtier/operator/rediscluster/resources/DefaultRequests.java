@@ -18,6 +18,7 @@ import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
 import io.redtier.operator.rediscluster.rollout.DeferredSettings;
+import io.redtier.operator.rediscluster.rollout.ResourceChange;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import io.redtier.operator.rediscluster.sizing.MemoryAdvice;
 import java.math.BigDecimal;
@@ -67,9 +68,31 @@ public final class DefaultRequests {
                                             AppliedInputs.unwatched(context),
                                             cluster.getMetadata().getNamespace())))
                             .ifPresent(limits -> latest.putAll(fitted(wanted, actual, cluster, limits)));
-                    return latest;
+                    return actual.flatMap(set -> forResize(wanted, set, images.former(cluster), latest))
+                            .orElse(latest);
                 },
-                (set, settings) -> ImageSource.put(put(set, settings), settings));
+                DefaultRequests::putAll);
+    }
+
+    private static StatefulSet putAll(StatefulSet set, Map<String, String> settings) {
+        return ImageSource.put(put(set, settings), settings);
+    }
+
+    /**
+     * Returns the latest resources together with the other settings that the pods have, if the change is then only a resize.
+     * Otherwise new probes or metadata would turn the resize into a restart. Pure.
+     */
+    static Optional<Map<String, String>> forResize(
+            StatefulSet wanted, StatefulSet actual, List<Map<String, String>> former, Map<String, String> latest) {
+        List<String> ofResources = List.of(CPU, MEMORY, LIMIT + CPU, LIMIT + MEMORY);
+        return Stream.concat(DeferredSettings.used(actual).stream(), former.stream())
+                .map(earlier -> {
+                    Map<String, String> settings = new TreeMap<>(earlier);
+                    ofResources.forEach(name -> settings.compute(name, (key, value) -> latest.get(key)));
+                    return settings;
+                })
+                .filter(settings -> ResourceChange.isResize(actual, putAll(wanted, settings)))
+                .findFirst();
     }
 
     /**

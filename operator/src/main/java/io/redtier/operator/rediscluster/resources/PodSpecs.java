@@ -29,6 +29,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.PodIdentity;
+import io.redtier.operator.rediscluster.rollout.ResourceChange;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public final class PodSpecs {
         ModuleList.of(cluster).ifPresent(modules -> all.add(value(ModuleList.VARIABLE, modules)));
         if (ClusterSpec.hasLimit(cluster, "memory")) {
             all.add(new EnvVarBuilder()
-                    .withName("MEMORY_LIMIT")
+                    .withName(ResourceChange.LIMIT_VARIABLE)
                     .withNewValueFrom()
                     .withNewResourceFieldRef()
                     .withContainerName(Labels.REDIS)

@@ -7,6 +7,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
+import io.redtier.operator.rediscluster.rollout.ResourceChange;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import java.util.Optional;
@@ -36,7 +37,10 @@ public final class PodTemplates {
         boolean urgent = actual.filter(set -> differ(set, wanted, SentinelStatefulSet.CERTIFICATE)
                         || (state.sentinelRestarts() && differ(set, wanted, TlsPods.TRUST)))
                 .isPresent();
-        Optional<String> rejection = actual.filter(set -> state.restarts() && !urgent)
+        // A resize disrupts no client. If Kubernetes rejects it, the restarts still wait for the maintenance window.
+        boolean allowed = state.restarts()
+                || actual.filter(set -> ResourceChange.isResize(set, wanted)).isPresent();
+        Optional<String> rejection = actual.filter(set -> allowed && !urgent)
                 .flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
         // Without a rejection, the StatefulSet changes, or admission was not asked.
         rejection.ifPresent(why -> AppliedInputs.dependOnUnwatched(context));
@@ -45,7 +49,7 @@ public final class PodTemplates {
                 actual,
                 state.progress(),
                 ClusterSpec.approved(cluster),
-                !state.restarts() && !urgent || rejection.isPresent());
+                (!allowed && !urgent) || rejection.isPresent());
         return rejection
                 .filter(why -> TemplateRollback.waiting(chosen).isPresent())
                 .map(why -> new StatefulSetBuilder(chosen)

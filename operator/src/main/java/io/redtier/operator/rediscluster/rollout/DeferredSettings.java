@@ -71,8 +71,9 @@ public final class DeferredSettings {
                         .build();
     }
 
+    /** Returns the settings of the current template and of the rollback template. */
     @SuppressWarnings("unchecked")
-    private static List<Map<String, String>> used(StatefulSet set) {
+    public static List<Map<String, String>> used(StatefulSet set) {
         return Optional.ofNullable(set.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(USED))
                 .map(json -> List.<Map<String, String>>of(Serialization.unmarshal(json, Map[].class)))

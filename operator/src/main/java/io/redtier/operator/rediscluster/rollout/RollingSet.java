@@ -5,12 +5,14 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The pods of one StatefulSet in a rolling update. Immutable.
@@ -70,8 +72,22 @@ public record RollingSet(
                         .toList());
     }
 
+    /** Returns the same set, in which the named pods count as having the current template. */
+    RollingSet keeping(Set<String> kept) {
+        return new RollingSet(
+                name,
+                replicas,
+                observed,
+                settled,
+                template,
+                encrypted,
+                pods.stream()
+                        .map(pod -> kept.contains(pod.name()) ? pod.asCurrent() : pod)
+                        .toList());
+    }
+
     /** Those that are still of an earlier template; none can be named before the present one was observed. */
-    List<RollingPod> outdated() {
+    public List<RollingPod> outdated() {
         return observed ? pods.stream().filter(pod -> !pod.current()).toList() : List.of();
     }
 
@@ -112,7 +128,6 @@ public record RollingSet(
             Optional<PodStartFailure> failure,
             boolean encrypted) {
 
-        private static final String REVISION = "controller-revision-hash";
         /** The volume with the certificate of a pod. */
         private static final String CERTIFICATE = "tls";
 
@@ -120,12 +135,16 @@ public record RollingSet(
             return new RollingPod(
                     pod.getMetadata().getName(),
                     pod.getMetadata().getResourceVersion(),
-                    revision.equals(pod.getMetadata().getLabels().get(REVISION)),
+                    revision.equals(pod.getMetadata().getLabels().get(ClusterPods.REVISION)),
                     Readiness.isPodReady(pod),
                     pod.getMetadata().getDeletionTimestamp() != null,
                     since(pod),
                     PodStartFailure.of(pod),
                     hasCertificate(pod.getSpec()));
+        }
+
+        private RollingPod asCurrent() {
+            return new RollingPod(name, version, true, ready, terminating, since, failure, encrypted);
         }
 
         public int ordinal() {
@@ -161,7 +180,7 @@ public record RollingSet(
         }
 
         /** Whether it can't run and is of an earlier template: whatever the present one is, this pod is no loss. */
-        boolean isWreck() {
+        public boolean isWreck() {
             return !current && !ready && !terminating && failure.isPresent();
         }
     }

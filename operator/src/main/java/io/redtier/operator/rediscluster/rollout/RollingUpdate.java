@@ -62,6 +62,11 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         return Stream.concat(sentinels.pods().stream(), data.pods().stream());
     }
 
+    /** Returns an update that does not replace the named Redis pods. */
+    public RollingUpdate keeping(Set<String> kept) {
+        return new RollingUpdate(sentinels, data.keeping(kept));
+    }
+
     /** Whether pods of an earlier template still run. */
     public boolean isUnderWay() {
         return sentinels.isRolling() || data.isRolling();

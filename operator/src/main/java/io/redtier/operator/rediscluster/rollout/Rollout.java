@@ -33,13 +33,22 @@ import java.util.Set;
 public record Rollout(RollingUpdate rollingUpdate, boolean onTrial, Optional<Refusal> refusal, boolean needsCopies) {
 
     public static Rollout of(RedisCluster cluster, Context<RedisCluster> context) {
+        return of(
+                cluster,
+                context.getSecondaryResources(StatefulSet.class),
+                context.getSecondaryResources(Pod.class),
+                context);
+    }
+
+    /** Returns the rollout for a caller that needs the same versions of the StatefulSets and pods. */
+    public static Rollout of(
+            RedisCluster cluster,
+            Collection<StatefulSet> statefulSets,
+            Collection<Pod> pods,
+            Context<RedisCluster> context) {
         return LastResults.of(
                 context,
-                Inputs.of(
-                        cluster,
-                        context.getSecondaryResources(StatefulSet.class),
-                        context.getSecondaryResources(Pod.class),
-                        context.getSecondaryResources(PersistentVolumeClaim.class)));
+                Inputs.of(cluster, statefulSets, pods, context.getSecondaryResources(PersistentVolumeClaim.class)));
     }
 
     public static Rollout of(RedisCluster cluster, Collection<StatefulSet> statefulSets, Collection<Pod> pods) {

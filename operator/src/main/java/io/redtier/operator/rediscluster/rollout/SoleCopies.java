@@ -33,6 +33,11 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
         return approval(edit, template, "").isTaken(approved);
     }
 
+    /** Returns the request that {@link #isApproved} checks, with its description. */
+    public ApprovalRequest request(String template, String what) {
+        return approval(edit, template, what);
+    }
+
     /** One approval for all of them, which is valid for as long as it takes to replace them one by one. */
     static ApprovalRequest approval(String edit, String template, String what) {
         return ApprovalRequest.of("restart without a copy " + edit + " " + template, what);

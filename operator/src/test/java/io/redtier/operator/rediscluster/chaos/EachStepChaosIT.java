@@ -35,7 +35,8 @@ class EachStepChaosIT {
     /** An operator needs some seconds to start, and is started after each kind. */
     private static final Duration MANY_STARTS = ClusterUnderTest.PATIENCE.multipliedBy(5);
 
-    private static final String OTHER_CONFIG = "config: {timeout: \"300\"}\nresources: {requests: {cpu: 10m}}\n";
+    private static final String OTHER_CONFIG =
+            "config: {timeout: \"300\"}\npodTemplate: {metadata: {annotations: {example.com/revision: \"2\"}}}\n";
 
     private final Arena arena;
 

@@ -77,14 +77,14 @@ class FollowingChaosIT {
             source.awaitPhase(SourcePhase.Checked);
 
             // The remedy for a failed check changes the template of pods that are not ready.
-            shop.apply(SENTINEL.formatted("210Mi", ""));
+            shop.apply(SENTINEL.formatted("195Mi", ""));
             awaitReplicated(source, first, "copied");
 
             servers.awaitKnown(sentinel, second);
             first.close();
             awaitReplicated(source, second, "after the source's failover");
 
-            shop.apply(SENTINEL.formatted("220Mi", ""));
+            shop.apply(SENTINEL.formatted("190Mi", ""));
             shop.awaitEvents("PodRestarted");
             eventually(
                     "all Redis pods have the new limit",
@@ -94,7 +94,7 @@ class FollowingChaosIT {
                             .getResources()
                             .getLimits()
                             .toString()
-                            .contains("220Mi")));
+                            .contains("190Mi")));
             awaitReplicated(source, second, "after the rollout");
 
             withoutOperator(() -> {
@@ -108,7 +108,7 @@ class FollowingChaosIT {
 
             List<String> pods = uids(shop.pods(Labels.REDIS));
             CompletableFuture<Long> acknowledged = CompletableFuture.supplyAsync(() -> countUntilRejected(second));
-            shop.apply(SENTINEL.formatted("220Mi", ", promote: StopWrites"));
+            shop.apply(SENTINEL.formatted("190Mi", ", promote: StopWrites"));
             source.awaitPhase(SourcePhase.Promoted);
             shop.awaitHealthy();
             assertThat(uids(shop.pods(Labels.REDIS))).containsExactlyInAnyOrderElementsOf(pods);

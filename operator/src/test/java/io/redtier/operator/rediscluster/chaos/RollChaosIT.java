@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RollChaosIT {
 
     /** Changes the pod template, so that every pod has to be replaced. */
-    private static final String OTHER_TEMPLATE = "resources: {requests: {cpu: 10m}}\n";
+    private static final String OTHER_TEMPLATE =
+            "podTemplate: {metadata: {annotations: {example.com/revision: \"2\"}}}\n";
 
     private static final Duration ROLL = ClusterUnderTest.PATIENCE.multipliedBy(3);
 

@@ -32,8 +32,12 @@ class RedisConfTest {
                 spec: {containers: [{name: redis, resources: {limits: {memory: 100M}}}]}
                 """, Pod.class);
 
-        assertThat(RedisConf.byPod(cluster, List.of(pod), Set.of(), name -> Optional.ofNullable(present)
-                                .map(bytes -> Map.of("maxmemory", bytes)))
+        assertThat(RedisConf.byPod(
+                                cluster,
+                                new MaxMemory(cluster, Optional.empty()),
+                                List.of(pod),
+                                Set.of(),
+                                name -> Optional.ofNullable(present).map(bytes -> Map.of("maxmemory", bytes)))
                         .get("shop-0")
                         .get("maxmemory"))
                 .isEqualTo(own);

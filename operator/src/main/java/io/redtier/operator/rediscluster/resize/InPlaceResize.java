@@ -1,0 +1,143 @@
+package io.redtier.operator.rediscluster.resize;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RedisContainer;
+import io.redtier.operator.rediscluster.placement.FreeCapacity;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.resize.ResizePass.Progress;
+import io.redtier.operator.rediscluster.rollout.RollingSet;
+import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
+import io.redtier.operator.rediscluster.rollout.SoleCopies;
+import io.redtier.operator.status.ServerRefusal;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Resizes the outdated Redis pods of a RedisCluster, and decides which of them the rolling update must leave alone. The progress
+ * is recorded on the pods, so any operator can continue it. Thread-safe.
+ */
+public final class InPlaceResize {
+
+    private static final Logger LOG = Logger.getLogger(InPlaceResize.class);
+
+    /**
+     * The Redis pods in one reconciliation.
+     *
+     * @param rolling must have been derived from {@code set} and {@code pods}
+     * @param onlyCopies names of the pods whose data no other Redis node has
+     */
+    public record Subject(
+            RedisCluster cluster,
+            StatefulSet set,
+            Collection<Pod> pods,
+            RollingSet rolling,
+            Collection<PersistentVolumeClaim> claims,
+            Set<String> onlyCopies,
+            SoleCopies approvals) {}
+
+    /**
+     * What the rolling update has to know.
+     *
+     * @param kept names of the outdated pods that must not be replaced
+     * @param pending why a pod does not get its resources
+     * @param approval the request to replace a pod that holds the only copy of its data
+     */
+    public record Result(Set<String> kept, Optional<BlockingError> pending, Optional<Problem> approval) {
+        public static final Result NONE = new Result(Set.of(), Optional.empty(), Optional.empty());
+    }
+
+    private final Slot<Progress> progress;
+    private final FreeCapacity capacity;
+    private final Clock clock;
+    private final BiConsumer<RedisCluster, String> onResized;
+
+    /** @param onResized receives the message for each completed resize */
+    public InPlaceResize(ClusterMemory memory, Clock clock, BiConsumer<RedisCluster, String> onResized) {
+        this.progress = memory.slot();
+        this.capacity = new FreeCapacity(clock);
+        this.clock = clock;
+        this.onResized = onResized;
+    }
+
+    /** Takes the next step for each pod. All pods are resized simultaneously, because none of them is interrupted. */
+    public Result apply(Subject subject, KubernetesClient client) {
+        String uid = subject.cluster().getMetadata().getUid();
+        ResizeRequests api = new ResizeRequests(client);
+        withdrawRequests(subject, api);
+        if (subject.rolling().outdated().isEmpty()) {
+            progress.remove(uid);
+            return Result.NONE;
+        }
+        String revision = subject.set().getStatus().getUpdateRevision();
+        Progress known = progress.compute(
+                uid,
+                (key, last) -> last != null && last.revision().equals(revision)
+                        ? last
+                        : new Progress(revision, new HashMap<>(), new HashMap<>()));
+        ResizePass pass = new ResizePass(subject, api, known, capacity, clock.instant(), onResized);
+        for (RollingPod outdated : subject.rolling().outdated()) {
+            if (!outdated.terminating()) {
+                pass.advance(pod(subject, outdated), outdated.isWreck());
+            }
+        }
+        return pass.result();
+    }
+
+    /** After the spec was reverted, the kubelet could still grant a request that it has deferred. */
+    private static void withdrawRequests(Subject subject, ResizeRequests api) {
+        for (RollingPod current : subject.rolling().pods()) {
+            Pod pod = pod(subject, current);
+            if (!subject.rolling().observed()
+                    || !current.current()
+                    || PodResize.requestedRevision(pod) == null
+                    || ClusterSpec.isPaused(subject.cluster())) {
+                continue;
+            }
+            Optional<ResourceRequirements> running = RedisContainer.running(pod)
+                    .filter(values -> !PodResize.has(
+                            RedisContainer.specified(pod.getSpec()).orElseThrow(), values, Map.of()));
+            try {
+                if (running.isEmpty() || !tryResize(pod, running.get(), api)) {
+                    api.complete(pod, subject.set().getStatus().getUpdateRevision());
+                }
+            } catch (KubernetesClientException e) {
+                LOG.debugf("The resize of %s was not withdrawn yet: %s", current.name(), e.getMessage());
+            }
+        }
+    }
+
+    private static boolean tryResize(Pod pod, ResourceRequirements resources, ResizeRequests api) {
+        try {
+            api.resize(pod, resources);
+            return true;
+        } catch (KubernetesClientException e) {
+            if (ServerRefusal.is(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static Pod pod(Subject subject, RollingPod rolling) {
+        return subject.pods().stream()
+                .filter(pod -> pod.getMetadata().getName().equals(rolling.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

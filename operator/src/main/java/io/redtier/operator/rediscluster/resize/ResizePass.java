@@ -1,0 +1,208 @@
+package io.redtier.operator.rediscluster.resize;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.admission.Amounts;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RedisContainer;
+import io.redtier.operator.rediscluster.placement.FreeCapacity;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
+import io.redtier.operator.rediscluster.resize.InPlaceResize.Result;
+import io.redtier.operator.rediscluster.resize.InPlaceResize.Subject;
+import io.redtier.operator.status.ServerRefusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** Advances the resize of each outdated pod in one reconciliation, and collects the result. Not thread-safe. */
+final class ResizePass {
+
+    private static final Logger LOG = Logger.getLogger(ResizePass.class);
+
+    /** For how long a rejection, or a search for another Kubernetes node, is valid. */
+    private static final Duration RECHECK = Duration.ofSeconds(30);
+
+    /** A deferred resize may succeed when other pods have terminated, and a condition may describe an earlier request. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** What is known about the resize of one pod to one revision. Only one reconciliation at a time uses it. */
+    static final class Attempt {
+        private Optional<KubernetesClientException> rejection = Optional.empty();
+        private Instant retryAt = Instant.MIN;
+        private Instant blockedSince;
+        private Optional<String> otherNode = Optional.empty();
+        private Instant searchAt = Instant.MIN;
+        private Set<String> peers = Set.of();
+    }
+
+    /** What is known about the resize of all pods to one revision. */
+    record Progress(String revision, Map<String, Optional<PodTemplateSpec>> templates, Map<String, Attempt> byPodUid) {}
+
+    private final Subject subject;
+    private final ResizeRequests api;
+    private final Progress known;
+    private final FreeCapacity capacity;
+    private final Instant now;
+    private final BiConsumer<RedisCluster, String> onResized;
+    private final Set<String> kept = new HashSet<>();
+    private final Map<String, String> blocked = new TreeMap<>();
+    private final Map<String, String> needingApproval = new TreeMap<>();
+
+    ResizePass(
+            Subject subject,
+            ResizeRequests api,
+            Progress known,
+            FreeCapacity capacity,
+            Instant now,
+            BiConsumer<RedisCluster, String> onResized) {
+        this.subject = subject;
+        this.api = api;
+        this.known = known;
+        this.capacity = capacity;
+        this.now = now;
+        this.onResized = onResized;
+    }
+
+    void advance(Pod pod, boolean failing) {
+        String name = pod.getMetadata().getName();
+        try {
+            if (resizeOf(pod).filter(resize -> keeps(resize, failing)).isPresent()) {
+                kept.add(name);
+            }
+        } catch (KubernetesClientException e) {
+            LOG.debugf("The resize of %s will be retried: %s", name, e.getMessage());
+            kept.add(name);
+        }
+    }
+
+    private Optional<PodResize> resizeOf(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getLabels().get(ClusterPods.REVISION))
+                .flatMap(this::template)
+                .flatMap(before ->
+                        template(known.revision()).map(after -> new PodResize(pod, before, after, known.revision())));
+    }
+
+    private Optional<PodTemplateSpec> template(String revision) {
+        // A missing permission may be granted at any time, so only templates are remembered.
+        return known.templates()
+                .compute(
+                        revision,
+                        (name, last) -> last != null && last.isPresent()
+                                ? last
+                                : api.template(subject.set().getMetadata().getNamespace(), name));
+    }
+
+    private boolean keeps(PodResize resize, boolean failing) {
+        PodResize.Action action = resize.next(failing);
+        if (action == PodResize.Action.REPLACE || ClusterSpec.isPaused(subject.cluster())) {
+            return action != PodResize.Action.REPLACE;
+        }
+        Pod pod = resize.pod();
+        Attempt attempt = known.byPodUid().computeIfAbsent(pod.getMetadata().getUid(), uid -> new Attempt());
+        if (action == PodResize.Action.COMPLETE) {
+            api.complete(pod, known.revision());
+            onResized.accept(
+                    subject.cluster(), pod.getMetadata().getName() + " was resized without a restart" + limit(pod));
+            return true;
+        }
+        Optional<KubernetesClientException> rejection =
+                action == PodResize.Action.REQUEST ? request(resize, attempt) : Optional.empty();
+        if (rejection.filter(ResizeRequests::isUnsupported).isPresent()) {
+            return false;
+        }
+        Optional<String> blocker =
+                action == PodResize.Action.WAIT ? resize.blocker() : rejection.map(ServerRefusal::words);
+        if (blocker.isEmpty()) {
+            attempt.blockedSince = null;
+            return true;
+        }
+        return keepsBlocked(resize, attempt, blocker.get());
+    }
+
+    private Optional<KubernetesClientException> request(PodResize resize, Attempt attempt) {
+        if (now.isBefore(attempt.retryAt)) {
+            return attempt.rejection;
+        }
+        try {
+            api.request(resize.pod(), resize.target(), known.revision());
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            if (!ServerRefusal.is(e) && !ResizeRequests.isUnsupported(e)) {
+                throw e;
+            }
+            LOG.infof(
+                    "%s cannot be resized in place: %s",
+                    resize.pod().getMetadata().getName(), ServerRefusal.advice(e));
+            attempt.rejection = Optional.of(e);
+            attempt.retryAt = now.plus(RECHECK);
+            return attempt.rejection;
+        }
+    }
+
+    private boolean keepsBlocked(PodResize resize, Attempt attempt, String why) {
+        String name = resize.pod().getMetadata().getName();
+        attempt.blockedSince = Objects.requireNonNullElse(attempt.blockedSince, now);
+        Optional<String> node =
+                now.isBefore(attempt.blockedSince.plus(PATIENCE)) ? Optional.empty() : otherNode(resize, attempt);
+        boolean mayRestart = !subject.onlyCopies().contains(name)
+                || subject.approvals().isApproved(subject.rolling().template());
+        if (node.isPresent() && mayRestart) {
+            return false;
+        }
+        node.ifPresent(found -> needingApproval.put(name, found));
+        blocked.put(name, why);
+        return true;
+    }
+
+    /** A replaced pod may have taken the room that was found before. */
+    private Optional<String> otherNode(PodResize resize, Attempt attempt) {
+        Set<String> peers = subject.pods().stream()
+                .map(pod -> pod.getMetadata().getUid() + " " + pod.getSpec().getNodeName())
+                .collect(Collectors.toSet());
+        if (!now.isBefore(attempt.searchAt) || !peers.equals(attempt.peers)) {
+            attempt.otherNode = capacity.nodeFor(resize.replacement(), subject.claims(), api.client());
+            attempt.searchAt = now.plus(RECHECK);
+            attempt.peers = peers;
+        }
+        return attempt.otherNode;
+    }
+
+    private static String limit(Pod pod) {
+        return RedisContainer.memoryLimit(pod)
+                .map(bytes -> "; its memory limit is " + Amounts.format(Amounts.MEMORY, bytes))
+                .orElse("");
+    }
+
+    Result result() {
+        Optional<BlockingError> pending = blocked.values().stream()
+                .findFirst()
+                .map(why -> new BlockingError(
+                        ConfigurationApplied.RESIZE_PENDING,
+                        "Kubernetes cannot resize " + String.join(", ", blocked.keySet()) + " (" + why
+                                + "). Redis keeps running. Lower spec.resources, or make room on a Kubernetes node"));
+        String names = String.join(", ", needingApproval.keySet());
+        String cost = ClusterSpec.isPersistent(subject.cluster()) ? "interrupt its clients" : "lose its keys";
+        Optional<Problem> approval = needingApproval.values().stream()
+                .findFirst()
+                .map(node -> new Problem(
+                        ConfigurationApplied.RESTART_NEEDS_APPROVAL,
+                        "the Kubernetes node " + node + " has room, but no other Redis node has the data of " + names,
+                        List.of(subject.approvals()
+                                .request(subject.rolling().template(), "replace " + names + " and " + cost))));
+        return new Result(Set.copyOf(kept), pending, approval);
+    }
+}
