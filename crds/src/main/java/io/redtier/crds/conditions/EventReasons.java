@@ -26,6 +26,12 @@ public interface EventReasons {
         EventReason REPLICA_ATTACHED = normal("ReplicaAttached", "A replica is in sync with its primary.");
         EventReason REPLICA_RELEASED = normal("ReplicaReleased", "A spare replica was reset and left the cluster.");
         EventReason POD_RESTARTED = normal("PodRestarted", "The operator restarted a pod.");
+        EventReason KEYS_EVICTED = warning(
+                "KeysEvicted",
+                "A lower `maxmemory` or fewer shards make Redis evict keys. The message estimates their number.");
+        EventReason CACHE_LOST = warning(
+                "CacheLost",
+                "The operator restarted a Redis node whose keys existed nowhere else. The message gives their number.");
         EventReason POD_RESIZED = normal("PodResized", "A Redis pod got other CPU or memory without a restart.");
         EventReason SENTINEL_CONFIGURED =
                 normal("SentinelConfigured", "A sentinel was configured to monitor the primary.");

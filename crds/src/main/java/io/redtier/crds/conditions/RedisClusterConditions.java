@@ -163,6 +163,10 @@ public interface RedisClusterConditions {
         Reason RESTART_NEEDS_APPROVAL = TYPE.warning(
                         "RestartNeedsApproval", "A required restart could lose data and requires approval.")
                 .stalls();
+        Reason MEMORY_NEEDS_APPROVAL = TYPE.warning(
+                        "MemoryNeedsApproval",
+                        "A lower `maxmemory` would make Redis reject writes, or evict the locks or counters of a policy, and requires approval.")
+                .stalls();
         Reason RESIZE_PENDING = TYPE.warning(
                 "ResizePending",
                 "Kubernetes cannot give a Redis pod the requested CPU or memory. The pod keeps running with its resources.");

@@ -3,7 +3,7 @@ package io.redtier.operator.rediscluster;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
-import io.redtier.operator.rediscluster.execution.CertificateDelivery;
+import io.redtier.operator.rediscluster.eviction.EvictionGuard;
 import io.redtier.operator.rediscluster.execution.ConfigMapRefresh;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.execution.LongScripts;
@@ -18,8 +18,6 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.ImageSource;
 import io.redtier.operator.rediscluster.resources.PodTemplates;
-import io.redtier.operator.rediscluster.tls.Certificates;
-import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -36,7 +34,7 @@ final class NodeSteps {
     private final LongScripts scripts;
     private final TopologyObserver observer;
     private final SentinelEventSource sentinels;
-    private final CertificateDelivery certificates;
+    private final EvictionGuard evictions;
     private final ImageSource images;
 
     NodeSteps(
@@ -46,9 +44,9 @@ final class NodeSteps {
             LongScripts scripts,
             TopologyObserver observer,
             SentinelEventSource sentinels,
-            CertificateDelivery certificates,
+            EvictionGuard evictions,
             OperatorConfig config) {
-        this.certificates = certificates;
+        this.evictions = evictions;
         this.observation = observation;
         this.liveConfig = liveConfig;
         this.users = users;
@@ -68,6 +66,18 @@ final class NodeSteps {
 
     void observe(Reconciliation pass) {
         pass.observed = observation.observe(pass.cluster, pass.spec.window(), pass.context);
+    }
+
+    /** Holds the spec back while its maxmemory would make Redis reject writes, or evict the state of policies. */
+    void checkMaxMemory(Reconciliation pass) {
+        Observed seen = pass.observed;
+        if (!pass.isPaused() && seen.error().isEmpty()) {
+            Optional<BlockingError> error = evictions.objection(pass.cluster, seen, pass.context);
+            if (error.isPresent()) {
+                pass.observed = observation.observe(
+                        pass.cluster, error, seen.credentials(), seen.config(), seen.needsCopies(), pass.context);
+            }
+        }
     }
 
     /** Sets directives on running Redis nodes, before any Kubernetes object contains them. */
@@ -92,6 +102,9 @@ final class NodeSteps {
         ConfigReconciliation.Result result =
                 observed.config().apply(liveConfig, observed.credentials(), observed.nodes(), observed.pods());
         Optional<BlockingError> error = result.refusal();
+        if (error.isEmpty()) {
+            evictions.accept(cluster, observed, !result.done().isEmpty(), context);
+        }
         // The rollout of a new template needs the replicas that the same edit removes.
         boolean begins = !observed.needsCopies()
                 && ClusterSpec.dataPods(cluster) < observed.pods().dataReplicas()
@@ -109,15 +122,6 @@ final class NodeSteps {
         Observed seen = pass.observed;
         users.apply(pass.cluster, seen.pods(), seen.credentials(), seen.config().readings(), pass.context);
         pass.status.add(users.condition(pass.cluster, pass.context));
-    }
-
-    void deliverCertificates(Reconciliation pass) {
-        Optional<TlsFiles> files = Certificates.files(pass.context).filter(any -> !pass.isPaused());
-        if (files.isPresent()
-                && certificates.deliver(
-                        files.get(), pass.observed.pods().data(), pass.observed.credentials(), pass.context)) {
-            pass.repeatWithin(Duration.ofSeconds(1));
-        }
     }
 
     void killOverdueScripts(Reconciliation pass) {

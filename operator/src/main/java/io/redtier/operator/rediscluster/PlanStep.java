@@ -2,8 +2,10 @@ package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.demotion.FormerPrimaries;
+import io.redtier.operator.rediscluster.eviction.LostCaches;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -15,6 +17,7 @@ import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.status.EventRecorder;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +30,15 @@ final class PlanStep {
     private final DiscardReport discards;
     private final StatusReport report;
     private final FormerPrimaries formerPrimaries;
+    private final EventRecorder events;
 
-    PlanStep(PlanExecution execution, DiscardReport discards, StatusReport report, FormerPrimaries formerPrimaries) {
+    PlanStep(
+            PlanExecution execution,
+            DiscardReport discards,
+            StatusReport report,
+            FormerPrimaries formerPrimaries,
+            EventRecorder events) {
+        this.events = events;
         this.formerPrimaries = formerPrimaries;
         this.execution = execution;
         this.discards = discards;
@@ -75,6 +85,8 @@ final class PlanStep {
             if (!RecordedEpoch.lacksElection(cluster, plan)) {
                 pass.executed = execution.execute(
                         plan, cluster.getMetadata().getNamespace(), pass.observed.credentials(), pass.relabeled);
+                LostCaches.of(cluster, pass.state.observation(), pass.executed.done())
+                        .forEach(message -> events.record(cluster, ClusterEvent.CACHE_LOST, message));
             }
         }
         pass.state = pass.state.with(

@@ -6,6 +6,7 @@ import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
@@ -25,6 +26,8 @@ import io.redtier.operator.rediscluster.storage.UnboundClaims;
 import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
 import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import io.redtier.operator.rediscluster.storage.VolumeExpansion;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.TlsFiles;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,8 +48,15 @@ public final class ResourceStep {
     private final LoadingPods loads;
     private final AppliedInputs applied;
     private final RejectedPods rejected;
+    private final CertificateDelivery certificates;
 
-    ResourceStep(ClusterMemory memory, RejectedPods rejected, Clock clock, OperatorConfig config) {
+    ResourceStep(
+            ClusterMemory memory,
+            RejectedPods rejected,
+            CertificateDelivery certificates,
+            Clock clock,
+            OperatorConfig config) {
+        this.certificates = certificates;
         this.rejected = rejected;
         this.clock = clock;
         this.progressDeadline = config.rediscluster().progressDeadline();
@@ -68,6 +78,15 @@ public final class ResourceStep {
             LiveMetadata.update(pass.cluster, pass.context);
         } else {
             LiveMetadata.protect(pass.cluster, pass.context);
+        }
+    }
+
+    void deliverCertificates(Reconciliation pass) {
+        Optional<TlsFiles> files = Certificates.files(pass.context).filter(any -> !pass.isPaused());
+        if (files.isPresent()
+                && certificates.deliver(
+                        files.get(), pass.observed.pods().data(), pass.observed.credentials(), pass.context)) {
+            pass.repeatWithin(Duration.ofSeconds(1));
         }
     }
 

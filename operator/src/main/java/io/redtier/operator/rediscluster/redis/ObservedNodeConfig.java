@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
+import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
 import io.redtier.runtime.protocol.ClusterNode;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,6 +35,7 @@ public final class ObservedNodeConfig {
     private final Map<String, Map<String, String>> directivesByPod = new ConcurrentHashMap<>();
     private final Map<String, List<String>> usersByPod = new ConcurrentHashMap<>();
     private final Map<String, NodeLoad> loadByPod = new ConcurrentHashMap<>();
+    private final Map<String, NodeMemory> memoryByPod = new ConcurrentHashMap<>();
     private final Set<String> knowingAllHostnames = ConcurrentHashMap.newKeySet();
 
     /**
@@ -93,6 +95,15 @@ public final class ObservedNodeConfig {
     /** The reply of a pod to ACL LIST; empty when it was not asked or did not answer. */
     public Optional<List<String>> users(String pod) {
         return Optional.ofNullable(usersByPod.get(pod));
+    }
+
+    /** Returns the memory of a pod's Redis; empty if it did not answer, or is loading its data. */
+    public Optional<NodeMemory> memory(String pod) {
+        return Optional.ofNullable(memoryByPod.get(pod));
+    }
+
+    void recordMemory(String pod, NodeMemory memory) {
+        memoryByPod.put(pod, memory);
     }
 
     /** How busy the Redis of a pod is; empty when it was not asked or did not answer. */

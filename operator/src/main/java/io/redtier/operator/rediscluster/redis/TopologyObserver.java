@@ -133,7 +133,7 @@ public class TopologyObserver {
             return says.info().isLoading()
                     ? silent(pod, State.LOADING)
                     : new ShardNode(
-                            up(pod, credentials, says.info(), says.issue()),
+                            up(pod, credentials, says.info(), says.issue(), readings),
                             pod.placement(),
                             says.id(),
                             says.key(),
@@ -184,7 +184,7 @@ public class TopologyObserver {
             }
             return says.info().isLoading()
                     ? view(pod, State.LOADING, Data.NONE)
-                    : up(pod, credentials, says.info(), says.issue());
+                    : up(pod, credentials, says.info(), says.issue(), readings);
         } catch (JedisAccessControlException e) {
             return view(pod, State.FOREIGN, Data.NONE);
         } catch (JedisException e) {
@@ -198,7 +198,13 @@ public class TopologyObserver {
                 credentials.clusterUid(), view(pod, silence(failure), Data.NONE, NodeIssues.of(failure)));
     }
 
-    private NodeView up(PodRef pod, ClusterCredentials credentials, Info info, Optional<NodeIssue> issue) {
+    private NodeView up(
+            PodRef pod,
+            ClusterCredentials credentials,
+            Info info,
+            Optional<NodeIssue> issue,
+            ObservedNodeConfig readings) {
+        readings.recordMemory(pod.name(), info.memory());
         return aofRewrites.observe(credentials.clusterUid(), view(pod, State.UP, info.data(), issue), info);
     }
 

@@ -175,7 +175,7 @@ public record ShardNode(
         }
 
         /** What its data takes. */
-        long dataBytes() {
+        public long dataBytes() {
             return Math.max(0, usedBytes - emptyBytes);
         }
     }

@@ -1,0 +1,116 @@
+package io.redtier.operator.rediscluster.eviction;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.migration.model.Following;
+import io.redtier.operator.rediscluster.config.MaxMemory;
+import io.redtier.operator.rediscluster.eviction.MemoryReduction.Usage;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.status.EventRecorder;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Holds back a lower {@code maxmemory} that would do harm, and reports the keys that any other one evicts. Thread-safe. */
+@Singleton
+public final class EvictionGuard {
+
+    private static final Set<NodeView.State> UNOBSERVED = Set.of(NodeView.State.LOADING, NodeView.State.UNREACHABLE);
+
+    /** The part of the spec that decides how much data fits. */
+    private record Capacity(long maxMemory, int shards) {
+        static Capacity of(RedisCluster cluster) {
+            return new Capacity(
+                    NodeMemoryLimit.of(cluster).orElse(0L),
+                    ClusterSpec.isSharded(cluster) ? cluster.getSpec().getShards() : 1);
+        }
+    }
+
+    private final Slot<Capacity> accepted;
+    private final StatefulPolicies policies;
+    private final EventRecorder events;
+
+    EvictionGuard(ClusterMemory memory, StatefulPolicies policies, EventRecorder events) {
+        this.accepted = memory.slot();
+        this.policies = policies;
+        this.events = events;
+    }
+
+    /** Returns why the spec has to wait. Call this before the directives are set. */
+    public Optional<BlockingError> objection(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
+        Capacity before = accepted.get(cluster.getMetadata().getUid());
+        Capacity now = Capacity.of(cluster);
+        // Drift is repaired without asking. A lower limit is checked until the StatefulSet has it, because the data may
+        // grow.
+        if (Following.hasCopy(cluster)
+                || (now.equals(before) && !MaxMemory.of(cluster, context).isLimitLowered())) {
+            return Optional.empty();
+        }
+        List<String> unobserved = observed.nodes().nodes().stream()
+                .filter(node ->
+                        before != null && now.maxMemory() < before.maxMemory() && UNOBSERVED.contains(node.state()))
+                .map(NodeView::pod)
+                .toList();
+        return new MemoryReduction(cluster, usage(cluster, observed, true, context), unobserved)
+                .objection(() -> policies.countOn(cluster));
+    }
+
+    /**
+     * Records that the Redis nodes have accepted the directives, and reports the keys that this costs.
+     *
+     * @param observed the observation from before the directives were set
+     * @param changed whether a directive was changed
+     */
+    public void accept(RedisCluster cluster, Observed observed, boolean changed, Context<RedisCluster> context) {
+        Capacity now = Capacity.of(cluster);
+        boolean isNew = !now.equals(accepted.put(cluster.getMetadata().getUid(), now));
+        if (Following.hasCopy(cluster) || !(isNew || changed)) {
+            return;
+        }
+        boolean scalesIn = isNew && now.shards() < observed.nodes().primaries().size();
+        new MemoryReduction(cluster, usage(cluster, observed, isNew, context), List.of())
+                .evictions(scalesIn ? now.shards() : 0)
+                .ifPresent(message -> events.record(cluster, ClusterEvent.KEYS_EVICTED, message));
+    }
+
+    /** @param afterReplacement whether to include the {@code maxmemory} that new pods will start with */
+    private static List<Usage> usage(
+            RedisCluster cluster, Observed observed, boolean afterReplacement, Context<RedisCluster> context) {
+        MaxMemory maxMemory = MaxMemory.of(cluster, context);
+        long specified = NodeMemoryLimit.of(cluster).orElse(Long.MAX_VALUE);
+        boolean replaced = afterReplacement && maxMemory.isLimitLowered();
+        Map<String, Pod> pods = context.getSecondaryResourcesAsStream(Pod.class)
+                .collect(Collectors.toMap(pod -> pod.getMetadata().getUid(), pod -> pod));
+        List<Usage> all = new ArrayList<>();
+        for (NodeView node : observed.nodes().nodes()) {
+            Pod pod = pods.get(node.uid());
+            observed.config()
+                    .readings()
+                    .memory(node.pod())
+                    .filter(memory -> node.isUp() && pod != null)
+                    .ifPresent(memory -> {
+                        long own = maxMemory
+                                .forPod(pod, Optional.of(memory.maxBytes()))
+                                .orElse(specified);
+                        all.add(new Usage(
+                                node.pod(),
+                                node.isPrimary() ? node.data().keys() : 0,
+                                memory,
+                                replaced ? Math.min(own, specified) : own));
+                    });
+        }
+        return all;
+    }
+}

@@ -1,0 +1,14 @@
+package io.redtier.operator.rediscluster.eviction;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import java.util.OptionalLong;
+
+/** Knows which policies keep more than cached values in a RedisCluster. */
+public interface StatefulPolicies {
+
+    /**
+     * Returns how many policies keep locks, counters, jobs or pending changes in the RedisCluster; empty while the policies are
+     * not known yet.
+     */
+    OptionalLong countOn(RedisCluster cluster);
+}
