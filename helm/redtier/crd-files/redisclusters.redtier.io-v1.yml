@@ -1174,12 +1174,12 @@ spec:
                 - Standalone
                 type: string
                 x-kubernetes-validations:
-                - message: mode is immutable; create a new RedisCluster with the mode
-                    you want and migrate the data
+                - message: mode can change only from Standalone to Sentinel; move
+                    the data to a new RedisCluster, as described in docs/change-mode.md
                   messageExpression: '''mode cannot be changed from '' + oldSelf +
-                    '' to '' + self + ''; create a new RedisCluster with mode '' +
-                    self + '' and migrate the data'''
-                  rule: self == oldSelf
+                    '' to '' + self + ''; move the data to a new RedisCluster, as
+                    described in docs/change-mode.md'''
+                  rule: self == oldSelf || (oldSelf == 'Standalone' && self == 'Sentinel')
               modules:
                 items:
                   properties:
@@ -1261,8 +1261,8 @@ spec:
                   reason: FieldValueRequired
                   rule: '!has(self.mode) || self.mode == ''None'' || has(self.size)'
                 - fieldPath: .mode
-                  message: persistence.mode is immutable; create a new RedisCluster
-                    with the mode you want and migrate the data
+                  message: persistence.mode is immutable; move the data to a new RedisCluster,
+                    as described in docs/change-mode.md
                   rule: '!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode'
                 - fieldPath: .size
                   message: size can only increase; use the previous size or more,
@@ -4215,19 +4215,20 @@ spec:
                 description: 'Standalone: one Redis node without failover. Sentinel:
                   one primary with replicas and automatic failover. Cluster: keys
                   are sharded across several primaries, each with replicas and automatic
-                  failover. Immutable.'
+                  failover. Standalone can be changed to Sentinel. Any other change
+                  needs a new RedisCluster.'
                 enum:
                 - Cluster
                 - Sentinel
                 - Standalone
                 type: string
                 x-kubernetes-validations:
-                - message: mode is immutable; create a new RedisCluster with the mode
-                    you want and migrate the data
+                - message: mode can change only from Standalone to Sentinel; move
+                    the data to a new RedisCluster, as described in docs/change-mode.md
                   messageExpression: '''mode cannot be changed from '' + oldSelf +
-                    '' to '' + self + ''; create a new RedisCluster with mode '' +
-                    self + '' and migrate the data'''
-                  rule: self == oldSelf
+                    '' to '' + self + ''; move the data to a new RedisCluster, as
+                    described in docs/change-mode.md'''
+                  rule: self == oldSelf || (oldSelf == 'Standalone' && self == 'Sentinel')
               modules:
                 description: 'The modules of the image to load, in this order. An
                   empty list loads none. Changing the list starts a rolling update.
@@ -4348,8 +4349,8 @@ spec:
                   reason: FieldValueRequired
                   rule: '!has(self.mode) || self.mode == ''None'' || has(self.size)'
                 - fieldPath: .mode
-                  message: persistence.mode is immutable; create a new RedisCluster
-                    with the mode you want and migrate the data
+                  message: persistence.mode is immutable; move the data to a new RedisCluster,
+                    as described in docs/change-mode.md
                   rule: '!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode'
                 - fieldPath: .size
                   message: size can only increase; use the previous size or more,

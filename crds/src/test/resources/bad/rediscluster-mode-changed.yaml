@@ -1,15 +1,4 @@
-# spec.mode: Invalid value: "Sentinel": mode cannot be changed from Standalone to Sentinel; create a new RedisCluster with mode Sentinel and migrate the data
-apiVersion: redtier.io/v1alpha1
-kind: RedisCluster
-metadata:
-  name: shop
-  namespace: shop
-spec:
-  mode: Standalone
-  version: '7.2'
-  memory:
-    maxMemory: 256Mi
----
+# spec.mode: Invalid value: "Standalone": mode cannot be changed from Sentinel to Standalone; move the data to a new RedisCluster, as described in docs/change-mode.md
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:
@@ -19,5 +8,16 @@ spec:
   mode: Sentinel
   version: '7.2'
   replicas: 2
+  memory:
+    maxMemory: 256Mi
+---
+apiVersion: redtier.io/v1alpha1
+kind: RedisCluster
+metadata:
+  name: shop
+  namespace: shop
+spec:
+  mode: Standalone
+  version: '7.2'
   memory:
     maxMemory: 256Mi

@@ -1,4 +1,4 @@
-# spec.persistence.mode: Invalid value: persistence.mode is immutable; create a new RedisCluster with the mode you want and migrate the data
+# spec.persistence.mode: Invalid value: persistence.mode is immutable; move the data to a new RedisCluster, as described in docs/change-mode.md
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

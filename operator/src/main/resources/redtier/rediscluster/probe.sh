@@ -179,6 +179,7 @@ case $state in
     [ "$attempt" -gt 1 ] || rewrite_aof_with_hole >/dev/null 2>&1 || true
     start_fence >/dev/null 2>&1 || true
     start_stale_data_check running >/dev/null 2>&1 || true
+    confirm_sentinel_mode >/dev/null 2>&1 || true
     ;;
   *)
     unready "$state" "PING at $POD_IP:$port says: $(echo "${state:-nothing}" | head -n 1)"

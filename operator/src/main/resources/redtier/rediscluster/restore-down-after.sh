@@ -4,7 +4,8 @@
 # Whether the sentinel has the lowered value. SENTINEL SET rewrites the configuration file, so this starts no program.
 is_lowered() {
   command . "$config/start.env" # DOWN_AFTER_MILLIS, LOWERED_DOWN_AFTER_MILLIS
-  [ "$DOWN_AFTER_MILLIS" -gt "$LOWERED_DOWN_AFTER_MILLIS" ] || return 1
+  # The file may still be that of Standalone mode.
+  [ "${DOWN_AFTER_MILLIS:-0}" -gt "${LOWERED_DOWN_AFTER_MILLIS:-0}" ] || return 1
   while IFS= read -r line; do
     case $line in "sentinel down-after-milliseconds "*" $LOWERED_DOWN_AFTER_MILLIS") return 0 ;; esac
   done < "$conf"

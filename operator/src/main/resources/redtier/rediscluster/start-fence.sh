@@ -15,6 +15,12 @@ start_fence() {
   echo $! >"$run/fence.pid"
 }
 
+# Tells the operator that this pod has mounted the start.env of Sentinel mode, so that it may add replicas. See SentinelConversion.
+confirm_sentinel_mode() {
+  [ ! -r "$config/start.env" ] || . "$config/start.env"
+  [ "${BECOMES_SENTINEL:-}" != yes ] || admin CONFIG SET replica-announce-port 6379
+}
+
 # Whether sentinels can promote a replica of this RedisCluster.
 has_automatic_failover() {
   [ ! -r "$config/start.env" ] || . "$config/start.env"

@@ -163,6 +163,10 @@ public interface RedisClusterConditions {
         Reason RESTART_NEEDS_APPROVAL = TYPE.warning(
                         "RestartNeedsApproval", "A required restart could lose data and requires approval.")
                 .stalls();
+        Reason CHANGING_MODE = TYPE.problem(
+                        "ChangingMode",
+                        "The RedisCluster is changing from Standalone to Sentinel mode. Replicas are added when the sentinels and the first Redis pod are prepared.")
+                .waitsFor(PODS);
         Reason MEMORY_NEEDS_APPROVAL = TYPE.warning(
                         "MemoryNeedsApproval",
                         "A lower `maxmemory` would make Redis reject writes, or evict the locks or counters of a policy, and requires approval.")

@@ -19,8 +19,7 @@ import lombok.Data;
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode",
-        message =
-                "persistence.mode is immutable; create a new RedisCluster with the mode you want and migrate the data",
+        message = "persistence.mode is immutable; " + RedisClusterSpec.MOVE_THE_DATA,
         fieldPath = ".mode")
 @ValidationRule(
         value = "!has(self.size) || !has(oldSelf.size) ||"

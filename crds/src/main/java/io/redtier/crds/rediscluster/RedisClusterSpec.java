@@ -158,6 +158,9 @@ public class RedisClusterSpec {
     public static final String SENTINEL_WITHOUT_EFFECT =
             "Standalone mode has no sentinels; remove sentinel, or set mode: Sentinel and replicas: 2";
 
+    /** The remedy for a change of {@code mode} or {@code persistence.mode} that is rejected. */
+    static final String MOVE_THE_DATA = "move the data to a new RedisCluster, as described in docs/change-mode.md";
+
     /** Told of {@code image}. */
     public static final String IMAGE =
             "use the form registry/name:tag, without https:// or spaces, such as registry.example.com/redis:8.8.0";
@@ -165,14 +168,12 @@ public class RedisClusterSpec {
     @JsonPropertyDescription(
             "Standalone: one Redis node without failover. Sentinel: one primary with replicas and automatic failover."
                     + " Cluster: keys are sharded across several primaries, each with replicas and automatic failover. "
-                    + "Immutable.")
+                    + "Standalone can be changed to Sentinel. Any other change needs a new RedisCluster.")
     @Required
     @ValidationRule(
-            value = "self == oldSelf",
-            message = "mode is immutable; create a new RedisCluster with the mode you want and migrate the data",
-            messageExpression =
-                    "'mode cannot be changed from ' + oldSelf + ' to ' + self + '; create a new RedisCluster with mode ' + "
-                            + "self + ' and migrate the data'")
+            value = "self == oldSelf || (oldSelf == 'Standalone' && self == 'Sentinel')",
+            message = "mode can change only from Standalone to Sentinel; " + MOVE_THE_DATA,
+            messageExpression = "'mode cannot be changed from ' + oldSelf + ' to ' + self + '; " + MOVE_THE_DATA + "'")
     private Mode mode;
 
     // No default in the schema: the field is not allowed together with image.

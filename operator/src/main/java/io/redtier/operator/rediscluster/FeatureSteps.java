@@ -10,6 +10,7 @@ import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
@@ -52,6 +53,9 @@ final class FeatureSteps {
     }
 
     void autoscale(Reconciliation pass) {
+        if (ClusterSpec.isBecomingSentinel(pass.cluster)) {
+            return;
+        }
         AutoscalingStep.Report report = autoscaling.apply(pass.cluster, pass.observed, pass.state, pass.context);
         pass.status.add(report.condition());
         pass.status.edit(status -> status.setAutoscaling(report.status()));

@@ -35,6 +35,9 @@ final class Reconciliation {
     /** What keeps the spec from being applied. */
     Optional<BlockingError> error;
 
+    /** What a change to Sentinel mode waits for before it adds replicas. */
+    Optional<BlockingError> modeChange = Optional.empty();
+
     ClusterState state;
     Outcome executed = Outcome.nothing();
 

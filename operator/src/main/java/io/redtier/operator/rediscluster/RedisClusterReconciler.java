@@ -160,6 +160,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 plan::disconnectFormerPrimaries,
                 nodes::checkMaxMemory,
                 nodes::setDirectives,
+                spec::advanceModeChange,
                 resources::applyObjects,
                 rollout::planReplacements,
                 nodes::updateUsers,

@@ -10,6 +10,7 @@ import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.migration.model.Following;
+import io.redtier.operator.rediscluster.conversion.SentinelConversion;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
@@ -33,6 +34,7 @@ import io.redtier.operator.rediscluster.resize.InPlaceResize;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Handover;
 import io.redtier.operator.status.EventRecorder;
@@ -62,7 +64,8 @@ final class RolloutStep {
         this.clock = clock;
         this.progressDeadline = config.rediscluster().progressDeadline();
         this.spread = new SpreadStep(memory, clock);
-        this.resize = new InPlaceResize(memory, clock, (cluster, message) -> events.record(cluster, ClusterEvent.POD_RESIZED, message));
+        this.resize = new InPlaceResize(
+                memory, clock, (cluster, message) -> events.record(cluster, ClusterEvent.POD_RESIZED, message));
     }
 
     void reportMaintenance(Reconciliation pass) {
@@ -81,9 +84,13 @@ final class RolloutStep {
         InPlaceResize.Result resized = ClusterPods.redisSet(cluster, sets)
                 .map(set -> resize(pass, set, pods, rollout.rollingUpdate().data()))
                 .orElse(InPlaceResize.Result.NONE);
+        RollingUpdate update = rollout.rollingUpdate()
+                .keeping(resized.kept())
+                .keeping(SentinelConversion.keptPods(
+                        cluster, rollout.rollingUpdate().data()));
         ClusterObservation updating = seen.nodes()
                 .defer(maintenance.topology())
-                .with(rollout.rollingUpdate().keeping(resized.kept()), maintenance.window(), progressDeadline, clock.instant())
+                .with(update, maintenance.window(), progressDeadline, clock.instant())
                 .withDeferred(maintenance.changes(cluster, context));
         ClusterObservation rolling = resized.approval().map(updating::awaiting).orElse(updating);
         VolumeReplacement.Result volumes = VolumeReplacement.plan(
@@ -107,6 +114,7 @@ final class RolloutStep {
                 .filter(found -> found.reason() != ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS)
                 .or(() -> rejection(cluster, check, withheld.values(), context))
                 .or(resized::pending)
+                .or(() -> pass.modeChange.filter(any -> update.troubles().isEmpty()))
                 .or(() -> pass.error);
         KubernetesFaults faults = new KubernetesFaults(
                 volumes.problem(),

@@ -4,13 +4,20 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.follow.FollowStep;
 import io.redtier.operator.rediscluster.adoption.AdoptionStep;
+import io.redtier.operator.rediscluster.conversion.SentinelConversion;
 import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
+import io.redtier.operator.rediscluster.execution.ConfigMapRefresh;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.status.EventRecorder;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 
 /** The steps that determine which objects and which spec a reconciliation works with. Thread-safe. */
 @Singleton
@@ -20,9 +27,16 @@ final class SpecSteps {
     private final Certificates certificates;
     private final Clock clock;
     private final AdoptionStep adoption;
+    private final SentinelConversion conversion;
 
     SpecSteps(
-            StatusReport report, Certificates certificates, Clock clock, ClusterMemory memory, EventRecorder recorder) {
+            StatusReport report,
+            Certificates certificates,
+            Clock clock,
+            ClusterMemory memory,
+            EventRecorder recorder,
+            SentinelConversion conversion) {
+        this.conversion = conversion;
         this.report = report;
         this.certificates = certificates;
         this.clock = clock;
@@ -47,7 +61,25 @@ final class SpecSteps {
     void resolveEffectiveSpec(Reconciliation pass) {
         RedisCluster cluster = pass.cluster;
         pass.spec = EffectiveSpec.resolve(cluster, certificates.firstExpiry(cluster), clock.instant(), pass.context);
+        if (conversion.holdsReplicas(cluster, pass.context)) {
+            pass.spec = pass.spec.withoutReplicas();
+        }
         cluster.setSpec(pass.spec.override(cluster.getSpec()));
         pass.share(cluster);
+    }
+
+    void advanceModeChange(Reconciliation pass) {
+        if (!ClusterSpec.isBecomingSentinel(pass.cluster)
+                || pass.isPaused()
+                || pass.observed.error().isPresent()) {
+            return;
+        }
+        ClusterObservation nodes = pass.observed.nodes();
+        ConfigMapRefresh.request(pass.cluster, nodes.nodes(), pass.context);
+        pass.modeChange = Optional.of(conversion.advance(
+                pass.cluster,
+                pass.observed.config().readings().of(nodes.nodes().get(0).pod()).orElse(Map.of()),
+                nodes.health().shortcomings()));
+        pass.repeatWithin(Duration.ofSeconds(1));
     }
 }

@@ -27,6 +27,7 @@ final class ImmutableFields {
                         found.file("start.env")
                                 .map(ImmutableFields::mode)
                                 .filter(mode -> mode != cluster.getSpec().getMode())
+                                .filter(mode -> mode != Mode.Standalone || !ClusterSpec.hasSentinels(cluster))
                                 .map(mode -> "spec.mode: " + mode),
                         found.file("redis.conf")
                                 .map(ImmutableFields::persistence)

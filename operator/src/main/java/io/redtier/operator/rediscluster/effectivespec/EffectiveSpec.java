@@ -41,6 +41,11 @@ public record EffectiveSpec(
                 maintenance);
     }
 
+    /** Returns the same values with no replicas, for the first stage of a change to Sentinel mode. */
+    public EffectiveSpec withoutReplicas() {
+        return new EffectiveSpec(requestedVersion, version, shards, Optional.of(0), maintenance);
+    }
+
     public MaintenanceWindow window() {
         return maintenance.window();
     }

@@ -47,6 +47,11 @@ public final class ClusterSpec {
         return cluster.getSpec().getMode() == Mode.Sentinel;
     }
 
+    /** Returns whether a former Standalone RedisCluster still waits for its replicas. Only an effective spec has none. */
+    public static boolean isBecomingSentinel(RedisCluster cluster) {
+        return hasSentinels(cluster) && cluster.getSpec().getReplicas() == 0;
+    }
+
     public static boolean isPersistent(RedisCluster cluster) {
         return cluster.getSpec().getPersistence().getMode() != PersistenceMode.None;
     }

@@ -26,7 +26,9 @@ public final class IsolationFencing implements ConditionSource {
     }
 
     public static boolean isOn(RedisCluster cluster) {
-        return setting(cluster).orElse(false);
+        // Without replicas no failover can discard writes, and sentinels that are still starting would look like a
+        // partition.
+        return setting(cluster).orElse(false) && !ClusterSpec.isBecomingSentinel(cluster);
     }
 
     /** Returns the condition; empty in other modes, and for an earlier RedisCluster that does not set the field. */
@@ -45,7 +47,9 @@ public final class IsolationFencing implements ConditionSource {
             return Optional.empty();
         }
         List<Condition> before = ClusterSpec.conditions(cluster);
-        boolean onByDefault = before.isEmpty() || Fencing.TYPE.findIn(before).isPresent();
+        boolean onByDefault = before.isEmpty()
+                || ClusterSpec.isBecomingSentinel(cluster)
+                || Fencing.TYPE.findIn(before).isPresent();
         return Optional.ofNullable(cluster.getSpec().getSentinel())
                 .map(SentinelSpec::getFenceIsolatedPrimary)
                 .or(() -> onByDefault ? Optional.of(true) : Optional.empty());

@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.conversion.SentinelConversion;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SyncResult;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
@@ -62,6 +63,9 @@ public final class ConfigReconciliation {
         names.add(RedisConf.PRIORITY);
         names.add(RedisConf.REPLICAS_TO_WRITE);
         names.add(AvailabilityZones.DIRECTIVE);
+        if (ClusterSpec.isBecomingSentinel(cluster)) {
+            names.add(SentinelConversion.CONFIRMATION);
+        }
         if (ClusterSpec.isSharded(cluster)) {
             names.addAll(List.of(AnnouncedHostnames.HOSTNAME, AnnouncedHostnames.ENDPOINT_TYPE));
         }
@@ -116,7 +120,11 @@ public final class ConfigReconciliation {
                 AvailabilityZones.addTo(
                         AnnouncedHostnames.addTo(
                                 RedisConf.byPod(
-                                        cluster, MaxMemory.of(cluster, context), all, observation.sentinels().barred(), readings::of),
+                                        cluster,
+                                        MaxMemory.of(cluster, context),
+                                        all,
+                                        observation.sentinels().barred(),
+                                        readings::of),
                                 cluster,
                                 readings.all(),
                                 readings::knowsAllHostnames),
@@ -141,7 +149,8 @@ public final class ConfigReconciliation {
         boolean untried = !synced.asked() && !pods.ready().isEmpty();
         ConfigChange taken = untried
                 ? change.withPreviousDirectives()
-                : NodeConfig.change(cluster, context, tls.on(), synced.learned()).withEarlierValues(readings.all().values());
+                : NodeConfig.change(cluster, context, tls.on(), synced.learned())
+                        .withEarlierValues(readings.all().values());
         AcceptedConfig untold = AcceptedConfig.of(
                 taken,
                 synced.everywhere() && nodes.size() == observation.nodes().size());

@@ -166,8 +166,10 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
         }
         // More pods than the spec asks for have been started for the volumes of an earlier RedisCluster, or still hand
         // over.
-        int replicas = Math.max(cluster.getSpec().getReplicas(), dataPods - 1);
+        boolean becomesSentinel = ClusterSpec.isBecomingSentinel(cluster);
+        int replicas = Math.max(becomesSentinel ? 1 : cluster.getSpec().getReplicas(), dataPods - 1);
         return "REPLICAS=" + replicas + "\nFORMED=" + (wasFormed(cluster) ? "yes" : "no") + "\n"
+                + (becomesSentinel ? "BECOMES_SENTINEL=yes\n" : "")
                 + (ClusterSpec.hasSentinels(cluster) ? sentinels(cluster) : "SENTINELS=\"\"\nGATE_SECONDS=0\n");
     }
 

@@ -250,7 +250,8 @@ final class StatusBuilder {
         }
         endpoints.setPrimary(main);
         endpoints.setRead(ClusterNames.host(cluster, ClusterNames.readService(cluster)) + ":" + RedisPorts.REDIS);
-        if (ClusterSpec.hasSentinels(cluster)) {
+        // Policies move their workloads to the sentinels when this endpoint appears.
+        if (ClusterSpec.hasSentinels(cluster) && !ClusterSpec.isBecomingSentinel(cluster)) {
             endpoints.setSentinel(
                     ClusterNames.host(cluster, ClusterNames.sentinel(cluster)) + ":" + RedisPorts.SENTINEL);
         }
