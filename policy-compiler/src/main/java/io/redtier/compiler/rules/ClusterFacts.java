@@ -99,10 +99,10 @@ public record ClusterFacts(
         ClusterId id = ClusterId.of(cluster);
         return new ClusterFacts(
                 id,
-                mode(spec.getMode()),
+                servedMode(cluster),
                 speaksTls(cluster),
                 NamespaceAccess.of(spec.getAccess()),
-                services(id, mode(spec.getMode()), spec.getSentinel()),
+                services(id, servedMode(cluster), spec.getSentinel()),
                 new Server(
                         spec.getReplicas() == null ? 0 : spec.getReplicas(),
                         evictionPolicy(spec),
@@ -112,6 +112,17 @@ public record ClusterFacts(
                         List.of()),
                 overBudget(cluster),
                 source(cluster));
+    }
+
+    /** A Standalone that becomes Sentinel is reached through its Service until the status names the sentinels. */
+    private static ClusterEntry.Mode servedMode(RedisCluster cluster) {
+        boolean lacksSentinels = Optional.ofNullable(cluster.getStatus())
+                .map(RedisClusterStatus::getEndpoints)
+                .filter(endpoints -> endpoints.getPrimary() != null && endpoints.getSentinel() == null)
+                .isPresent();
+        return lacksSentinels
+                ? ClusterEntry.Mode.Standalone
+                : mode(cluster.getSpec().getMode());
     }
 
     private static Source source(RedisCluster cluster) {

@@ -125,7 +125,7 @@ final class PolicyValidator {
                         use.field() + ": " + use.cluster().described() + " loses " + what
                                 + " when its pods restart; point the clusterRef of " + entry
                                 + " to a RedisCluster with persistence.mode AppendOnly and"
-                                + " memory.policy noeviction"));
+                                + " memory.policy noeviction; docs/change-mode.md shows how to move the data there"));
     }
 
     private static Optional<Acceptance> tooFewReplicas(Policy policy, WorkloadInputs inputs) {

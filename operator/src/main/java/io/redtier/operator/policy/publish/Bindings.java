@@ -167,8 +167,9 @@ public final class Bindings {
                     entries.put("username", login.user());
                 }
                 entries.put("password", login.password());
-                // Sentinels that something else runs have logins of their own.
-                if (cluster.mode() == ClusterEntry.Mode.Sentinel && cluster.id().kind() == ClusterKind.RedisCluster) {
+                // Sentinels that something else runs have logins of their own. A Standalone may become Sentinel, and
+                // pods receive the new document long before the kubelet refreshes this Secret.
+                if (cluster.mode() != ClusterEntry.Mode.Cluster && cluster.id().kind() == ClusterKind.RedisCluster) {
                     entries.put("sentinel-username", login.user());
                     entries.put("sentinel-password", login.password());
                 }
