@@ -25,6 +25,7 @@ nav:
       - Backup and migration:
           - backup.md
           - velero.md
+          - change-mode.md
           - migrate.md
           - migrate-cloud.md
       - Network and security:
