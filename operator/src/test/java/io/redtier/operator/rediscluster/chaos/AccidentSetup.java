@@ -39,6 +39,7 @@ record AccidentSetup(Mode mode, boolean persistent, boolean partitionable) {
         return mode.inMemory(extraReplicas)
                 + (persistent ? volumes : "")
                 + (mode == Mode.Standalone ? "config: {appendfsync: always}\n" : "")
+                + "podTemplate: {metadata: {annotations: {example.com/revision: \"" + revision + "\"}}}\n"
                 + "resources: {limits: {memory: " + (256 + revision) + "Mi}}\n";
     }
 }

@@ -301,7 +301,7 @@ final class RandomAccidents {
         }
         shop.apply(setup.spec(extraReplicas.get(), revision));
         specChanged = true;
-        return Optional.of(scale ? "set replicas to " + requestedReplicas() : "change the memory limit");
+        return Optional.of(scale ? "set replicas to " + requestedReplicas() : "change the pod template");
     }
 
     private Optional<String> requestSwitchover() {
