@@ -64,7 +64,7 @@ final class CacheDecoder {
         return new LoadLimit(
                 (int) node.integer("maxConcurrent", null, 1, MAX_LOADS),
                 (int) node.integer("maxQueued", (long) LoadLimit.DEFAULT_MAX_QUEUED, 0, MAX_LOADS),
-                node.duration("queueTimeout", LoadLimit.DEFAULT_QUEUE_TIMEOUT, MILLISECOND));
+                node.duration("queueTimeout", LoadLimit.DEFAULT_QUEUE_TIMEOUT, Duration.ofMillis(100)));
     }
 
     private static CacheEntry.Tags tags(DocumentNode cache) {

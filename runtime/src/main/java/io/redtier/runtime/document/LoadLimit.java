@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param maxConcurrent how many loads run at a time; 1 or above
  * @param maxQueued     how many further loads wait; 0 or above. Callers that share a load take one place
- * @param queueTimeout  how long a load waits before its callers are rejected; above 0
+ * @param queueTimeout  how long a load waits before its callers are rejected; 100 ms or above
  */
 public record LoadLimit(int maxConcurrent, int maxQueued, Duration queueTimeout) {
 
