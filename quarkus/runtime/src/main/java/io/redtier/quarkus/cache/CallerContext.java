@@ -29,7 +29,9 @@ final class CallerContext {
             CompletableFuture<Object> result = new CompletableFuture<>();
             Supplier<?> start =
                     LoadContext.carry(() -> call.subscribe().with(result::complete, result::completeExceptionally));
-            context.runOnContext(unused -> start.get());
+            context.runOnContext(unused -> {
+                Object unusedSubscription = start.get();
+            });
             return result;
         };
     }
