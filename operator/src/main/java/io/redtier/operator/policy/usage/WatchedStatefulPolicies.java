@@ -3,8 +3,8 @@ package io.redtier.operator.policy.usage;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.StatefulPolicies;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.rediscluster.eviction.StatefulPolicies;
 import jakarta.inject.Singleton;
 import java.util.OptionalLong;
 

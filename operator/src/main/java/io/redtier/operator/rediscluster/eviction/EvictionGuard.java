@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.StatefulPolicies;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.eviction.MemoryReduction.Usage;

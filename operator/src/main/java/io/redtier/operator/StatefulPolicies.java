@@ -1,4 +1,4 @@
-package io.redtier.operator.rediscluster.eviction;
+package io.redtier.operator;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import java.util.OptionalLong;
