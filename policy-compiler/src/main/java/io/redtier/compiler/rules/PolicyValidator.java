@@ -123,9 +123,8 @@ final class PolicyValidator {
                 : Optional.of(Acceptance.rejected(
                         Accepted.UNSAFE_EVICTION,
                         use.field() + ": " + use.cluster().described() + " loses " + what
-                                + " when its pods restart; point the clusterRef of " + entry
-                                + " to a RedisCluster with persistence.mode AppendOnly and"
-                                + " memory.policy noeviction; docs/change-mode.md shows how to move the data there"));
+                                + " when its pods restart; set clusterRef to one with persistence.mode AppendOnly and"
+                                + " memory.policy noeviction; see docs/change-mode.md"));
     }
 
     private static Optional<Acceptance> tooFewReplicas(Policy policy, WorkloadInputs inputs) {

@@ -92,9 +92,9 @@ class SafeKeepingTest {
                 Given.catalog().safeCluster().with(mail).resolve(),
                 "shop/mail",
                 Accepted.UNSAFE_EVICTION,
-                "spec.queues.outbox: RedisCluster shop/shop loses jobs when its pods restart; point the"
-                        + " clusterRef of the queue to a RedisCluster with persistence.mode AppendOnly and"
-                        + " memory.policy noeviction");
+                "spec.queues.outbox: RedisCluster shop/shop loses jobs when its pods restart; set"
+                        + " clusterRef to one with persistence.mode AppendOnly and"
+                        + " memory.policy noeviction; see docs/change-mode.md");
         Resolution accepted =
                 Given.catalog().durableCluster("shop/shop").with(mail).resolve();
         assertAccepted(accepted, "shop/mail");
@@ -126,7 +126,7 @@ class SafeKeepingTest {
                 "shop/views",
                 Accepted.UNSAFE_EVICTION,
                 "spec.caches.counts: RedisCluster shop/shop loses pending write-behind changes when its"
-                        + " pods restart; point the clusterRef of the cache to a RedisCluster with"
+                        + " pods restart; set clusterRef to one with"
                         + " persistence.mode AppendOnly and memory.policy noeviction");
         Resolution accepted =
                 Given.catalog().durableCluster("shop/shop").with(policy).resolve();
