@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
-import io.redtier.runtime.document.CacheEntry.Storage;
 import io.redtier.runtime.document.LoadLimit;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -50,10 +49,7 @@ class SharedResponsesIT {
                 "shared", impatient("/shared/**", null),
                 "bounded", impatient("/bounded/**", new LoadLimit(3, 100, Duration.ofMinutes(2))),
                 "full", impatient("/full/**", new LoadLimit(1, 0, Duration.ofMinutes(2))),
-                "patient",
-                        CachingWorld.cache("/patient/**").toBuilder()
-                                .storage(new Storage(Storage.Format.Json, 8 << 20, 1024L))
-                                .build());
+                "patient", CachingWorld.cache("/patient/**"));
         withRedis = new CachingWorld(one, caches);
         withoutRedis = new CachingWorld(other, caches);
         withoutRedis.redis.close();
@@ -245,22 +241,15 @@ class SharedResponsesIT {
         streams.forEach(CompletableFuture::join);
     }
 
-    /** The clients get status 304, so that more than the sidecar's whole buffer memory is reserved without being sent. */
     @Test
     void collapsedRequestsReturnTheirMemory() {
-        String body = "x".repeat(3 << 20);
-        world.origin.answer(
-                "/patient/large",
-                request -> world.origin.after(
-                        100, () -> request.response().putHeader("ETag", "\"a\"").end(body)));
-        long rounds = 1 + Runtime.getRuntime().maxMemory() / 2 / ((long) body.length() * CLIENTS);
-        for (int round = 0; round < rounds; round++) {
-            String path = "/patient/large?round=" + round;
-            IntStream.range(0, CLIENTS)
-                    .mapToObj(i -> send(request(path).header("If-None-Match", "\"a\"")))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        }
-        assertThat(world.hit("/patient/large").body()).hasSameSizeAs(body);
+        slow("/patient/memory", request -> request.response().end("lamp"));
+        assertThat(crowd(1, i -> request("/patient/memory")))
+                .anyMatch(response -> status(response).endsWith("collapsed"));
+
+        // No metric shows the budget, and exhausting it would take gigabytes.
+        await().untilAsserted(() -> assertThat(world.sidecar)
+                .extracting("caching.bodyMemoryBudget.available")
+                .hasToString(Long.toString(Runtime.getRuntime().maxMemory() / 4)));
     }
 }
