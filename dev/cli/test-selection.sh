@@ -22,10 +22,11 @@ unselected() {
     esac || echo "$file: no part runs it; move it directly into the directory of the scenarios or cases"
   done
   # shellcheck disable=SC2016
-  (cd "$ROOT" && PART_LINES=$parts awk '
+  (cd "$ROOT" && PART_LINES=$parts REAL_API=$(classes_of real-api) awk '
     BEGIN {
       for (i = split(ENVIRON["PART_LINES"], line, "\n"); i > 0; i--) {
         split(line[i], word, " ")
+        if (word[3] == "--real-api") word[3] = ENVIRON["REAL_API"]
         if (word[5] == "--unit") unit[word[4]]
         else if (word[3] == "--modules") { for (j = split(word[4], member, ","); j > 0; j--) whole[member[j]] }
         else if (word[2] == "test") for (j = split(word[3], member, ","); j > 0; j--) named[member[j]]
