@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Cache<T> {
     /**
-     * Returns the value of a key, and loads it after a miss. Of all processes that miss at once, one loads while the others wait
+     * Returns the value of a key, and loads it after a miss. If several processes miss concurrently, one loads while the others wait
      * for up to {@code maxWait} of the policy. After that, and while Redis is unavailable, the callers of one process share a load
      * without storing its value. Each gets its own copy, and shares only a load that starts after its call began.
      *

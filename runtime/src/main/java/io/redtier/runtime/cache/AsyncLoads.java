@@ -24,7 +24,7 @@ final class AsyncLoads {
     }
 
     /**
-     * How a miss goes on after its wait.
+     * How a miss continues after its wait.
      *
      * @param lead      runs the caller's own load
      * @param found     converts a value that the caller gets without loading
@@ -35,7 +35,7 @@ final class AsyncLoads {
             Function<Lookup<T>, R> found,
             Supplier<CompletableFuture<R>> readAgain) {}
 
-    /** Waits for the caller's turn. A caller that need not wait goes on in the calling thread. */
+    /** Waits for the caller's turn. A caller that need not wait continues in the calling thread. */
     <T, R> CompletableFuture<R> await(Miss<T> miss, Next<T, R> next) {
         return await(miss, miss.turn(), next);
     }

@@ -21,7 +21,7 @@ public final class GatedCalls {
     }
 
     /**
-     * Gives a load, or fails with {@link LoadRejectedException}. A future that is not complete at once completes in a thread of the
+     * Returns a load, or fails with {@link LoadRejectedException}. A future that is not already complete completes in a thread of the
      * library.
      */
     public CompletableFuture<Load> acquire(Caller caller) {

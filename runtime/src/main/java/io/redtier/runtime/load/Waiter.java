@@ -13,7 +13,7 @@ public record Waiter(Caller caller, Kind kind, CompletableFuture<Turn> turn) {
         OUTWAITED,
         /** It expects nothing of Redis. */
         UNCACHED,
-        /** It loads many keys at once, so it waits only while a load of the key runs. */
+        /** It loads many keys in one call, so it waits only while a load of the key runs. */
         BULK
     }
 }

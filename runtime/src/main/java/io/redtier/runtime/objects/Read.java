@@ -22,7 +22,7 @@ public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runna
         return new Read(hit, value -> NOTHING, NOTHING, null);
     }
 
-    /** Returns this read with a slot. A hit frees the slot at once. */
+    /** Returns this read with a slot. A hit frees the slot immediately. */
     Read holding(Load slot) {
         if (hit != null) {
             slot.abandon();

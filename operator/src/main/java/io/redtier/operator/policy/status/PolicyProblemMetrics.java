@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prometheus metrics of the policies that are not in force, that requests get past, or whose caches reject loads. Policies in order
- * have none, for there may be thousands. Thread-safe.
+ * Prometheus metrics of the policies that are not in effect, that requests bypass, or whose caches reject loads. Healthy policies
+ * have none, because there may be thousands. Thread-safe.
  */
 @ApplicationScoped
 public class PolicyProblemMetrics {
