@@ -77,7 +77,7 @@ final class AccidentRun {
     }
 
     void run(int rounds) {
-        shop = arena.shop(setup.namespacePrefix(seed), setup.mode(), setup.spec(0, 0));
+        shop = arena.shop(setup.namespacePrefix(seed), setup.mode(), setup.firstSpec());
         accidents = new RandomAccidents(arena, shop, setup, random);
         try {
             shop.awaitHealthy(RECOVERY);

@@ -48,6 +48,9 @@ final class RandomAccidents {
     private boolean operatorWasDown;
     private boolean partitioned;
     private int revision;
+    private int memoryLimit = AccidentSetup.FIRST_LIMIT;
+    private boolean infeasible;
+    private boolean lazyFree;
     private final AtomicInteger extraReplicas = new AtomicInteger();
 
     RandomAccidents(Arena arena, ClusterUnderTest shop, AccidentSetup setup, Random random) {
@@ -63,6 +66,10 @@ final class RandomAccidents {
 
     int requestedReplicas() {
         return setup.mode().replicas() + extraReplicas.get();
+    }
+
+    private Mode mode() {
+        return setup.mode(extraReplicas.get());
     }
 
     /** Applies one accident, and returns its description. */
@@ -84,6 +91,13 @@ final class RandomAccidents {
                 this::recreateWithOrphans,
                 this::stopOperator,
                 this::changeSpec,
+                this::resize,
+                this::requestInfeasibleSize,
+                this::toggleDirective,
+                this::becomeSentinel,
+                this::becomeSentinel,
+                this::becomeSentinel,
+                this::becomeSentinel,
                 this::requestSwitchover,
                 this::repairOne);
         while (true) {
@@ -148,7 +162,7 @@ final class RandomAccidents {
     }
 
     private Optional<String> freezePrimaryAndSentinels() {
-        return setup.mode() == Mode.Sentinel
+        return mode() == Mode.Sentinel
                 ? freeze(List.of(choice.primary(), "shop-sentinel-0", "shop-sentinel-" + (1 + random.nextInt(2))))
                 : NOT_APPLICABLE;
     }
@@ -167,7 +181,7 @@ final class RandomAccidents {
 
     private Optional<String> crashWhileReplicasHang() {
         String primary = choice.primary();
-        if (setup.mode() != Mode.Sentinel || !setup.persistent()) {
+        if (mode() != Mode.Sentinel || !setup.persistent()) {
             return NOT_APPLICABLE;
         }
         List<String> replicas = RandomPods.names(shop.pods(Labels.REDIS)).stream()
@@ -273,8 +287,7 @@ final class RandomAccidents {
                 client.resources(RedisCluster.class).inNamespace(namespace).withName("shop");
         cluster.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
         await("the RedisCluster is deleted").atMost(ClusterUnderTest.PATIENCE).until(() -> cluster.get() == null);
-        shop.apply(setup.spec(extraReplicas.get(), revision));
-        specChanged = true;
+        applySpec();
         return Optional.of("delete the RedisCluster with --cascade=orphan, and apply it again");
     }
 
@@ -299,13 +312,48 @@ final class RandomAccidents {
         } else {
             revision++;
         }
-        shop.apply(setup.spec(extraReplicas.get(), revision));
-        specChanged = true;
+        applySpec();
         return Optional.of(scale ? "set replicas to " + requestedReplicas() : "change the pod template");
     }
 
+    private Optional<String> resize() {
+        memoryLimit += random.nextInt(4) == 0 ? -16 : 64;
+        applySpec();
+        return Optional.of("set the memory limit to " + memoryLimit + "Mi");
+    }
+
+    private Optional<String> requestInfeasibleSize() {
+        infeasible = true;
+        applySpec();
+        repairs.add(() -> {
+            infeasible = false;
+            applySpec();
+        });
+        return Optional.of("request more CPU than any Kubernetes node has");
+    }
+
+    private Optional<String> toggleDirective() {
+        lazyFree = !lazyFree;
+        applySpec();
+        return Optional.of(lazyFree ? "add a directive" : "remove the directive");
+    }
+
+    private Optional<String> becomeSentinel() {
+        if (setup.mode() != Mode.Standalone || !extraReplicas.compareAndSet(0, 1)) {
+            return NOT_APPLICABLE;
+        }
+        applySpec();
+        return Optional.of("change to Sentinel mode");
+    }
+
+    private void applySpec() {
+        String resources = "limits: {memory: " + memoryLimit + "Mi}" + (infeasible ? ", requests: {cpu: 99}" : "");
+        shop.apply(setup.spec(extraReplicas.get(), revision, resources, lazyFree));
+        specChanged = true;
+    }
+
     private Optional<String> requestSwitchover() {
-        if (setup.mode() == Mode.Standalone) {
+        if (mode() == Mode.Standalone) {
             return NOT_APPLICABLE;
         }
         String primary = choice.primary();
