@@ -10,6 +10,7 @@ import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.eviction.MemoryReduction.Usage;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
@@ -21,14 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Holds back a lower {@code maxmemory} that would do harm, and reports the keys that any other one evicts. Thread-safe. */
 @Singleton
 public final class EvictionGuard {
-
-    private static final Set<NodeView.State> UNOBSERVED = Set.of(NodeView.State.LOADING, NodeView.State.UNREACHABLE);
 
     /** The part of the spec that decides how much data fits. */
     private record Capacity(long maxMemory, int shards) {
@@ -53,17 +51,16 @@ public final class EvictionGuard {
     public Optional<BlockingError> objection(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
         Capacity before = accepted.get(cluster.getMetadata().getUid());
         Capacity now = Capacity.of(cluster);
-        // Drift is repaired without asking. A lower limit is checked until the StatefulSet has it, because the data may
+        boolean lowered = AppliedMaxMemory.isLowered(cluster, context);
+        // Drift is repaired without asking. A lower value is checked until the objects have it, because the data may
         // grow.
         if (Following.hasCopy(cluster)
-                || (now.equals(before) && !MaxMemory.of(cluster, context).isLimitLowered())) {
+                || (now.equals(before)
+                        && !lowered
+                        && !MaxMemory.of(cluster, context).isLimitLowered())) {
             return Optional.empty();
         }
-        List<String> unobserved = observed.nodes().nodes().stream()
-                .filter(node ->
-                        before != null && now.maxMemory() < before.maxMemory() && UNOBSERVED.contains(node.state()))
-                .map(NodeView::pod)
-                .toList();
+        List<String> unobserved = lowered ? unobserved(cluster, observed, context) : List.of();
         return new MemoryReduction(cluster, usage(cluster, observed, true, context), unobserved)
                 .objection(() -> policies.countOn(cluster));
     }
@@ -81,9 +78,28 @@ public final class EvictionGuard {
             return;
         }
         boolean scalesIn = isNew && now.shards() < observed.nodes().primaries().size();
-        new MemoryReduction(cluster, usage(cluster, observed, isNew, context), List.of())
+        List<String> unobserved = isNew && AppliedMaxMemory.isLowered(cluster, context)
+                ? unobserved(cluster, observed, context)
+                : List.of();
+        new MemoryReduction(cluster, usage(cluster, observed, isNew, context), unobserved)
                 .evictions(scalesIn ? now.shards() : 0)
                 .ifPresent(message -> events.record(cluster, ClusterEvent.KEYS_EVICTED, message));
+    }
+
+    /** Returns the pods that may hold data of an unknown size. A replica's data is no larger than that of its primary. */
+    private static List<String> unobserved(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
+        List<NodeView> nodes = observed.nodes().nodes();
+        boolean lacksPrimary =
+                nodes.stream().filter(node -> node.isUp() && node.isPrimary()).count()
+                        < Capacity.of(AppliedTopology.inForce(cluster, context)).shards();
+        return nodes.stream()
+                .filter(node -> switch (node.state()) {
+                    case LOADING, UNREACHABLE, FOREIGN -> true;
+                    case STOPPED, DOWN -> lacksPrimary && ClusterSpec.isPersistent(cluster);
+                    case UNUSED, UP -> false;
+                })
+                .map(NodeView::pod)
+                .toList();
     }
 
     /** @param afterReplacement whether to include the {@code maxmemory} that new pods will start with */

@@ -17,9 +17,11 @@ import java.util.function.Supplier;
  * Compares the memory that the Redis nodes use with the {@code maxmemory} that they are about to get. Pure.
  *
  * @param nodes the Redis nodes that answer
- * @param unobserved names of the running pods that do not answer, and whose {@code maxmemory} the spec lowers
+ * @param unobserved names of the pods that may hold data and do not answer, and whose {@code maxmemory} the spec lowers
  */
 record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> unobserved) {
+
+    private static final String REMEDY = ". Expect more cache misses, or raise spec.memory";
 
     /**
      * The memory of one Redis node.
@@ -91,13 +93,18 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
         long byMemory = nodes.stream().mapToLong(Usage::evictedKeys).sum();
         long byShards = shards == 0 || !ClusterSpec.evictsAnyKey(cluster) ? 0 : evictedOn(shards, keys);
         long evicted = Math.max(byMemory, byShards);
-        if (evicted == 0 || !evicts()) {
+        if (!evicts()) {
             return Optional.empty();
+        }
+        if (evicted == 0) {
+            return Optional.of("the lower maxmemory may evict keys, whose number is unknown while "
+                            + String.join(", ", unobserved) + " cannot be asked" + REMEDY)
+                    .filter(any -> !unobserved.isEmpty());
         }
         return Optional.of((byShards > byMemory ? "the scale-in to " + shards + " shards" : "the lower maxmemory")
                 + " evicts "
                 + (ClusterSpec.evictsAnyKey(cluster) ? "about " : "up to about ") + evicted + " of " + keys + " keys ("
-                + Math.round(100.0 * evicted / keys) + "%). Expect more cache misses, or raise spec.memory");
+                + Math.round(100.0 * evicted / keys) + "%)" + REMEDY);
     }
 
     private long evictedOn(int shards, long keys) {

@@ -92,7 +92,7 @@ public final class TemplateRollback {
     }
 
     /** Returns the last template with which all pods of {@code set} were ready, or else its current template. */
-    static PodTemplateSpec lastWorking(StatefulSet set) {
+    public static PodTemplateSpec lastWorking(StatefulSet set) {
         String template = annotations(set).get(PROVEN);
         return template == null
                 ? set.getSpec().getTemplate()

@@ -83,6 +83,16 @@ class MemoryReductionTest {
         assertThat(fourShards.evictions(3).orElseThrow()).contains("3 shards evicts about 1000 of 4000 keys");
     }
 
+    @Test
+    void warnsOfEvictionsOnARedisNodeThatDoesNotAnswer() {
+        cluster.getSpec().getMemory().setPolicy(EvictionPolicy.ALLKEYS_LRU);
+
+        assertThat(new MemoryReduction(cluster, List.of(), List.of("shop-0"))
+                        .evictions(0)
+                        .orElseThrow())
+                .contains("may evict keys", "shop-0");
+    }
+
     private MemoryReduction reduction(Usage... nodes) {
         return new MemoryReduction(cluster, List.of(nodes), List.of());
     }
