@@ -23,13 +23,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds another Kubernetes node that has room for a larger pod. Whatever cannot be read counts as no room. Thread-safe. */
+/** Finds a Kubernetes node that has room for a larger pod. Thread-safe. */
 public final class FreeCapacity {
 
     private static final String HOSTNAME = "kubernetes.io/hostname";
 
     /** Each candidate costs a list of its pods, during which the RedisCluster is not observed. */
     private static final int MAX_CANDIDATES = 20;
+
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     private final Inventory inventory;
 
@@ -38,12 +40,12 @@ public final class FreeCapacity {
     }
 
     /**
-     * Returns the name of a Kubernetes node on which the pod could run with its volumes.
+     * Returns the name of a Kubernetes node on which the pod could run with its volumes. Whatever cannot be read counts as no room.
      *
      * @param pod a running pod, with the resources that its replacement will have
      */
     public Optional<String> nodeFor(Pod pod, Collection<PersistentVolumeClaim> claims, KubernetesClient client) {
-        List<Node> nodes = inventory.nodes(client, Duration.ofSeconds(10));
+        List<Node> nodes = inventory.nodes(client, MAX_AGE);
         PodSpec spec = pod.getSpec();
         return nodes.stream()
                 .filter(own -> own.getMetadata().getName().equals(spec.getNodeName()))
@@ -58,6 +60,21 @@ public final class FreeCapacity {
                                 .isPresent())
                         .findFirst())
                 .map(node -> node.getMetadata().getName());
+    }
+
+    /** Returns whether neither the pod's own Kubernetes node nor another one has room; false if the nodes cannot be read. */
+    public boolean lacksRoom(Pod pod, Collection<PersistentVolumeClaim> claims, KubernetesClient client) {
+        return inventory.nodes(client, MAX_AGE).stream()
+                .filter(own -> own.getMetadata().getName().equals(pod.getSpec().getNodeName()))
+                .anyMatch(own -> {
+                    List<Pod> others = podsOn(own, client).orElse(List.of()).stream()
+                            .filter(other -> !pod.getMetadata()
+                                    .getUid()
+                                    .equals(other.getMetadata().getUid()))
+                            .toList();
+                    return !fits(pod.getSpec(), own, others)
+                            && nodeFor(pod, claims, client).isEmpty();
+                });
     }
 
     private static boolean fits(PodSpec pod, Node node, List<Pod> others) {

@@ -114,6 +114,19 @@ record PodResize(Pod pod, PodTemplateSpec before, PodTemplateSpec after, String 
                 .map(condition -> condition.getReason() + ": " + condition.getMessage());
     }
 
+    /** Returns whether the replacement would request more than the pod runs with. */
+    boolean grows() {
+        ResourceRequirements now = RedisContainer.running(pod)
+                .or(() -> RedisContainer.specified(pod.getSpec()))
+                .orElseThrow();
+        ResourceRequirements next = RedisContainer.specified(after.getSpec()).orElseThrow();
+        return ResourceChange.RESIZABLE.stream()
+                .anyMatch(resource -> ResourceChange.request(next, resource)
+                                .orElse(BigDecimal.ZERO)
+                                .compareTo(ResourceChange.request(now, resource).orElse(BigDecimal.ZERO))
+                        > 0);
+    }
+
     /** Returns the pod with the resources that its replacement would have. */
     Pod replacement() {
         ResourceRequirements template =

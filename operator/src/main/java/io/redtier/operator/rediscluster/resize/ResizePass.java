@@ -47,6 +47,8 @@ final class ResizePass {
         private Optional<String> otherNode = Optional.empty();
         private Instant searchAt = Instant.MIN;
         private Set<String> peers = Set.of();
+        private boolean lacksRoom;
+        private Instant roomCheckAt = Instant.MIN;
     }
 
     /** What is known about the resize of all pods to one revision. */
@@ -108,11 +110,14 @@ final class ResizePass {
 
     private boolean keeps(PodResize resize, boolean failing) {
         PodResize.Action action = resize.next(failing);
-        if (action == PodResize.Action.REPLACE || ClusterSpec.isPaused(subject.cluster())) {
+        if (ClusterSpec.isPaused(subject.cluster())) {
             return action != PodResize.Action.REPLACE;
         }
         Pod pod = resize.pod();
         Attempt attempt = known.byPodUid().computeIfAbsent(pod.getMetadata().getUid(), uid -> new Attempt());
+        if (action == PodResize.Action.REPLACE) {
+            return !failing && keepsWithoutRoom(resize, attempt);
+        }
         if (action == PodResize.Action.COMPLETE) {
             api.complete(pod, known.revision());
             onResized.accept(
@@ -122,7 +127,7 @@ final class ResizePass {
         Optional<KubernetesClientException> rejection =
                 action == PodResize.Action.REQUEST ? request(resize, attempt) : Optional.empty();
         if (rejection.filter(ResizeRequests::isUnsupported).isPresent()) {
-            return false;
+            return keepsWithoutRoom(resize, attempt);
         }
         Optional<String> blocker =
                 action == PodResize.Action.WAIT ? resize.blocker() : rejection.map(ServerRefusal::words);
@@ -158,14 +163,34 @@ final class ResizePass {
         attempt.blockedSince = Objects.requireNonNullElse(attempt.blockedSince, now);
         Optional<String> node =
                 now.isBefore(attempt.blockedSince.plus(PATIENCE)) ? Optional.empty() : otherNode(resize, attempt);
-        boolean mayRestart = !subject.onlyCopies().contains(name)
-                || subject.approvals().isApproved(subject.rolling().template());
-        if (node.isPresent() && mayRestart) {
+        if (node.isPresent() && mayRestart(name)) {
             return false;
         }
-        node.ifPresent(found -> needingApproval.put(name, found));
+        node.ifPresent(found -> needingApproval.put(name, "the Kubernetes node " + found + " has room, but"));
         blocked.put(name, why);
         return true;
+    }
+
+    /** A change that needs a restart must not exchange the only copy for a pod that cannot be scheduled. */
+    private boolean keepsWithoutRoom(PodResize resize, Attempt attempt) {
+        String name = resize.pod().getMetadata().getName();
+        if (mayRestart(name) || !resize.grows()) {
+            return false;
+        }
+        if (!now.isBefore(attempt.roomCheckAt)) {
+            attempt.lacksRoom = capacity.lacksRoom(resize.replacement(), subject.claims(), api.client());
+            attempt.roomCheckAt = now.plus(RECHECK);
+        }
+        if (attempt.lacksRoom) {
+            blocked.put(name, "no Kubernetes node has room for its replacement");
+            needingApproval.put(name, "no Kubernetes node has room for a larger pod, and");
+        }
+        return attempt.lacksRoom;
+    }
+
+    private boolean mayRestart(String pod) {
+        return !subject.onlyCopies().contains(pod)
+                || subject.approvals().isApproved(subject.rolling().template());
     }
 
     /** A replaced pod may have taken the room that was found before. */
@@ -198,9 +223,9 @@ final class ResizePass {
         String cost = ClusterSpec.isPersistent(subject.cluster()) ? "interrupt its clients" : "lose its keys";
         Optional<Problem> approval = needingApproval.values().stream()
                 .findFirst()
-                .map(node -> new Problem(
+                .map(room -> new Problem(
                         ConfigurationApplied.RESTART_NEEDS_APPROVAL,
-                        "the Kubernetes node " + node + " has room, but no other Redis node has the data of " + names,
+                        room + " no other Redis node has the data of " + names,
                         List.of(subject.approvals()
                                 .request(subject.rolling().template(), "replace " + names + " and " + cost))));
         return new Result(Set.copyOf(kept), pending, approval);

@@ -128,6 +128,30 @@ class InPlaceResizeMockTest {
         assertThat(apply(pod, Set.of("shop-0"), request.id()).kept()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            4Gi  | shop-0 | true
+            16Gi | shop-0 | false
+            4Gi  | shop-1 | false
+            """)
+    void aChangeThatNeedsARestartKeepsTheOnlyCopyIfItsReplacementFitsNowhere(
+            String allocatable, String onlyCopy, boolean kept) {
+        String unlimited = "requests: {memory: 80Mi}";
+        revisions(unlimited);
+        nodes(allocatable, "1Gi");
+        Pod pod = SizedPods.pod(unlimited, unlimited);
+
+        Result result = apply(pod, Set.of(onlyCopy), "");
+
+        assertThat(result.kept().contains("shop-0")).isEqualTo(kept);
+        assertThat(result.pending().isPresent()).isEqualTo(kept);
+        assertThat(result.approval().isPresent()).isEqualTo(kept);
+        String approval = result.approval()
+                .map(problem -> problem.approvals().get(0).id())
+                .orElse("");
+        assertThat(apply(pod, Set.of(onlyCopy), approval).kept()).isEmpty();
+    }
+
     private Result apply(Pod pod, Set<String> onlyCopies, String approved) {
         return resize.apply(
                 new InPlaceResize.Subject(
@@ -142,7 +166,11 @@ class InPlaceResizeMockTest {
     }
 
     private void revisions() {
-        Map.of("old", SMALL, "new", LARGE).forEach((name, size) -> server.expect()
+        revisions(SMALL);
+    }
+
+    private void revisions(String old) {
+        Map.of("old", old, "new", LARGE).forEach((name, size) -> server.expect()
                 .get()
                 .withPath("/apis/apps/v1/namespaces/shop/controllerrevisions/" + name)
                 .andReturn(
