@@ -55,10 +55,12 @@ public final class ClientAccess {
         String name = ClusterNames.primary(cluster);
         Map<String, String> expected =
                 Services.PrimaryService.desired(cluster).getSpec().getSelector();
+        Map<String, String> ofStandalone = Labels.selector(cluster.getMetadata().getName(), Labels.REDIS);
         return services.stream()
                 .filter(service -> service.getMetadata().getName().equals(name))
                 .map(service -> Objects.requireNonNullElse(service.getSpec().getSelector(), Map.<String, String>of()))
                 .filter(selector -> !selector.equals(expected))
+                .filter(selector -> !ClusterSpec.isBecomingSentinel(cluster) || !selector.equals(ofStandalone))
                 .filter(selector -> !selector.entrySet().containsAll(expected.entrySet())
                         || pods.stream()
                                 .filter(pod ->

@@ -1,12 +1,14 @@
 package io.redtier.operator.rediscluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
+import io.redtier.operator.Labels;
 import io.redtier.testredis.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,25 @@ class SentinelConversionIT {
             assertThat(shop.binding()).containsEntry("uri", uri).containsEntry("mode", "Sentinel");
             assertThat(shop.events()).contains("PlannedFailover").doesNotContain("CacheLost", "WritesDiscarded");
             shop.awaitCondition("IsolationFencing", "True", "Enabled");
+        }
+    }
+
+    @Test
+    @Slow
+    void outsideTheMaintenanceWindowOnlyTheFirstPodKeepsTheStandaloneTemplate() {
+        String common = COMMON + MaintenanceIT.closed();
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "convert-later", common + "mode: Standalone\n")) {
+            shop.awaitHealthy();
+
+            shop.apply(common + SENTINEL);
+            shop.awaitCondition("ConfigurationApplied", "False", "MaintenancePending");
+            await("the replica is in sync").atMost(ClusterUnderTest.PATIENCE).until(() -> Integer.valueOf(1)
+                    .equals(shop.status().getReadyReplicas()));
+
+            assertThat(shop.pods(Labels.REDIS))
+                    .filteredOn(pod -> pod.getSpec().getContainers().get(0).getLifecycle() != null)
+                    .extracting(pod -> pod.getMetadata().getName())
+                    .containsExactly("shop-1");
         }
     }
 

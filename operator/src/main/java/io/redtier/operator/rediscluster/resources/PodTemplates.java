@@ -38,7 +38,9 @@ public final class PodTemplates {
                         || (state.sentinelRestarts() && differ(set, wanted, TlsPods.TRUST)))
                 .isPresent();
         // A resize disrupts no client. If Kubernetes rejects it, the restarts still wait for the maintenance window.
+        // The same holds for a change to Sentinel mode, whose replicas must not get the Standalone template.
         boolean allowed = state.restarts()
+                || ClusterSpec.isBecomingSentinel(cluster)
                 || actual.filter(set -> ResourceChange.isResize(set, wanted)).isPresent();
         Optional<String> rejection = actual.filter(set -> allowed && !urgent)
                 .flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
