@@ -135,6 +135,46 @@ class ResizeIT {
         }
     }
 
+    @Test
+    void aChangeThatWaitsIsNotAppliedByARestartOfThePod() {
+        String spec = "mode: %s\nversion: \"7.0\"\nmemory: {maxMemory: %s, policy: noeviction}\nconfig: {hz: \"%s\"}\n"
+                + "persistence: {mode: AppendOnly, size: 100Mi, reclaimPolicy: Delete}\n";
+        try (ClusterUnderTest shop =
+                new ClusterUnderTest(kubernetes, "held", spec.formatted("Standalone", "64Mi", 10))) {
+            shop.awaitHealthy();
+            try (Jedis redis = shop.connect("shop")) {
+                redis.eval("for i = 1, 10000 do redis.call('SET', 'key-' .. i, string.rep('x', 1000)) end");
+            }
+
+            shop.apply(spec.formatted("Standalone", "8Mi", 10));
+            assertHeldThroughARestart(shop, "MemoryNeedsApproval");
+
+            shop.apply(spec.formatted("Sentinel\nreplicas: 1", "64Mi", "banana"));
+            assertHeldThroughARestart(shop, "Refused");
+        }
+    }
+
+    private static void assertHeldThroughARestart(ClusterUnderTest shop, String reason) {
+        shop.awaitCondition("ConfigurationApplied", "False", reason);
+        Pod old = pod(shop);
+        shop.client().resource(old).delete();
+
+        await("the new pod accepts writes")
+                .atMost(ClusterUnderTest.PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    assertThat(pod(shop).getMetadata().getUid())
+                            .isNotEqualTo(old.getMetadata().getUid());
+                    try (Jedis redis = shop.connect("shop")) {
+                        assertThat(redis.set("key-0", "accepted")).isEqualTo("OK");
+                    }
+                    assertThat(shop.condition("Ready").orElseThrow().getStatus())
+                            .isEqualTo("True");
+                });
+        shop.awaitCondition("ConfigurationApplied", "False", reason);
+        awaitMaxMemory(shop, 64L << 20);
+    }
+
     private static Pod pod(ClusterUnderTest shop) {
         return shop.pods(Labels.REDIS).get(0);
     }

@@ -40,6 +40,7 @@ public class LiveConfigSync {
     private static final Logger LOG = Logger.getLogger(LiveConfigSync.class);
     private static final int MOST_SPELLINGS = 10_000;
     private static final String UNKNOWN = "Unknown option";
+    private static final String REJECTED = " is rejected by Redis ";
 
     private final ConfigWriter writer;
     private final Map<String, String> spellings = new ConcurrentHashMap<>();
@@ -219,6 +220,11 @@ public class LiveConfigSync {
         return version + " " + name + " " + value;
     }
 
+    /** Returns whether a message is that of {@link SyncResult#refusal}. */
+    public static boolean isRefusal(String message) {
+        return message.contains(REJECTED);
+    }
+
     private static String describe(Refused refused, Map<String, String> given, String version) {
         String name = refused.directive();
         String field = name.isEmpty()
@@ -229,7 +235,7 @@ public class LiveConfigSync {
                                 ? "spec.tls (" + name + ")"
                                 : "spec.config." + name;
         String value = given.containsKey(name) ? " \"" + given.get(name) + "\"" : "";
-        return field + value + " is rejected by Redis " + version + ": " + refused.message()
+        return field + value + REJECTED + version + ": " + refused.message()
                 + (refused.message().contains(UNKNOWN)
                         ? ". If a later Redis version supports the directive, change spec.version first and"
                                 + " add the directive after all pods are upgraded"

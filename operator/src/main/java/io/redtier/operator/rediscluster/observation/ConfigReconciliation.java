@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.network.Zones;
@@ -27,9 +28,11 @@ import io.redtier.operator.rediscluster.tls.TlsMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reconciles Redis' directives on running nodes; one object for each reconciliation. Not thread-safe. */
 public final class ConfigReconciliation {
@@ -137,7 +140,9 @@ public final class ConfigReconciliation {
                         + "; remove it")
                 .toList();
         Result result = new Result(
-                synced.refusal().map(message -> new BlockingError(ConfigurationApplied.REFUSED, message)),
+                synced.refusal()
+                        .or(() -> synced.asked() ? Optional.empty() : reportedRefusal())
+                        .map(message -> new BlockingError(ConfigurationApplied.REFUSED, message)),
                 Optional.empty(),
                 List.copyOf(synced.done()),
                 unknown,
@@ -158,6 +163,22 @@ public final class ConfigReconciliation {
                 .map(at -> untold.withNote(TlsMove.SINCE, at.toString()))
                 .orElse(untold);
         return new Result(Optional.empty(), Optional.of(accepted), result.done(), unknown, synced.missed());
+    }
+
+    /** While no Redis node answers, a refusal of this spec still holds. The pods would not start with its directives. */
+    private Optional<String> reportedRefusal() {
+        return Optional.ofNullable(cluster.getStatus())
+                .flatMap(status -> ConfigurationApplied.TYPE.findIn(status.getConditions()))
+                .filter(ConfigurationApplied.REFUSED::matches)
+                .filter(condition -> Objects.equals(
+                        condition.getObservedGeneration(), cluster.getMetadata().getGeneration()))
+                .map(condition -> Stream.ofNullable(cluster.getStatus().getDetails())
+                        .flatMap(List::stream)
+                        .filter(detail -> detail.getType().equals(condition.getType()))
+                        .map(ConditionDetail::getMessage)
+                        .findFirst()
+                        .orElse(condition.getMessage()))
+                .filter(LiveConfigSync::isRefusal);
     }
 
     /** Returns whether a Redis node had not completed a change of {@code announceHostnames} when it was observed. */
