@@ -235,9 +235,11 @@ YAML
   } | real_kubectl create --validate=false -f -
 }
 
-# load_into_real_cluster IMAGE...
+# load_into_real_cluster IMAGE...: does nothing if the nodes got the same images last time.
 load_into_real_cluster() {
-  local node imports=() import
+  local node imports=() import images
+  images=$(echo "$@" && podman image inspect --format '{{.Id}}' "$@")
+  [ "$images" != "$(cat "$REAL/loaded-images" 2>/dev/null)" ] || return 0
   rm -f "$REAL/images.tar"
   podman save --multi-image-archive --output "$REAL/images.tar" "$@"
   for node in "${REAL_NODES[@]}"; do
@@ -246,6 +248,7 @@ load_into_real_cluster() {
   done
   for import in "${imports[@]}"; do wait "$import"; done
   rm "$REAL/images.tar"
+  echo "$images" >"$REAL/loaded-images"
 }
 
 # Also removes what is left of a cluster that did not start, or that a reboot stopped.
