@@ -38,7 +38,7 @@ install_real_cluster_programs() {
   ensure_kubectl_and_helm
   ensure_jdk
   ensure_programs containerd:containerd runc:runc /usr/lib/cni/ptp:containernetworking-plugins iptables:iptables ip:iproute2 \
-    socat:socat openssl:openssl podman:podman debootstrap:debootstrap
+    nft:nftables python3:python3 socat:socat openssl:openssl podman:podman debootstrap:debootstrap
   [ -x "$REAL_PROGRAMS/bin/kubelet" ] || progress "installed Kubernetes from conda-forge" \
     micromamba create --yes --prefix "$REAL_PROGRAMS" --override-channels --channel conda-forge "${REAL_PACKAGES[@]}"
 }

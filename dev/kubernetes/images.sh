@@ -27,6 +27,11 @@ ENV PATH=/opt/redis/bin:/usr/local/bin:/usr/bin:/bin
 CMD ["redis-server"]
 CONTAINERFILE
   done
+  ensure_redis_exporter
+  derive_image "$(sed -n 's/^exporterImage: //p' "$ROOT/helm/redtier/values.yaml")" "$TOOLS/redis-exporter/redis_exporter" <<'CONTAINERFILE'
+COPY redis_exporter /
+ENTRYPOINT ["/redis_exporter"]
+CONTAINERFILE
   # The test of a release pulls Redtier's images from a registry.
   [ -z "${PULL_REDTIER_IMAGES:-}" ] || return 0
   prepare_database_images

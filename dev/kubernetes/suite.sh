@@ -22,7 +22,7 @@ test_on_kubernetes() {
     [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
   done
   [ $# = 0 ] || names=("$@")
-  for name in cli/story.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes}.sh; do
+  for name in cli/story.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes,recipes}.sh; do
     # shellcheck source=/dev/null
     . "$ROOT/dev/$name"
   done
@@ -94,14 +94,19 @@ load_release_into_kind() {
 
 # A case runs in a namespace of its own name, which enforces the Pod Security level restricted.
 run_case() {
-  local begin=$SECONDS
+  local begin=$SECONDS unsupported
+  unsupported=$(unsupported_policies)
   NAMESPACE=${1//./-}
   printf '\n== %s\n' "$1"
   create_restricted_namespace "$NAMESPACE"
   # shellcheck source=/dev/null
   . "$CASES/$1"
+  [ "$(unsupported_policies)" = "$unsupported" ] || untrue "a NetworkPolicy was not enforced: $(unsupported_policies | tail -n 1)"
   say "== $1 passed ($((SECONDS - begin)) s)"
 }
+
+# What the stand-in for a network plugin could not translate.
+unsupported_policies() { [ "$PROVIDER" = kind ] || cat "$REAL"/logs/node-*-enforce.py.log; }
 
 audit_log() { "${AUDIT_COMMAND[@]}"; }
 
