@@ -11,6 +11,8 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
 import io.redtier.operator.rediscluster.resources.Services;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +20,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that clients reach the primary by the binding Secret: that it and the Service exist, and that the Service
  * selects the primary. Known from what is watched anyway; EndpointSlices follow the labels within a moment. Pure.
  */
 public final class ClientAccess {
+
+    /** An ordinary switchover pauses writes for less time, and does not change the status. */
+    private static final Duration SWITCHOVER = Duration.ofSeconds(6);
 
     private ClientAccess() {}
 
@@ -73,6 +79,23 @@ public final class ClientAccess {
                         "Service " + name
                                 + " does not route to the primary, because its selector was changed. Set the selector to "
                                 + new TreeMap<>(expected)));
+    }
+
+    /** A primary that is being deleted pauses writes while it waits for its replicas. Its pod is still ready then. */
+    static Optional<BlockingError> slowShutdown(Collection<Pod> pods, Set<String> primaries, Instant now) {
+        return terminating(pods, primaries)
+                .map(Pod::getMetadata)
+                .filter(pod -> Instant.parse(pod.getDeletionTimestamp())
+                        .minusSeconds(Objects.requireNonNullElse(pod.getDeletionGracePeriodSeconds(), 0L))
+                        .plus(SWITCHOVER)
+                        .isBefore(now))
+                .findFirst()
+                .map(pod -> new BlockingError(
+                        Ready.NO_PRIMARY, pod.getName() + " is shutting down, and no replica has taken over yet"));
+    }
+
+    static Stream<Pod> terminating(Collection<Pod> pods, Set<String> names) {
+        return pods.stream().filter(pod -> names.contains(pod.getMetadata().getName()) && pod.isMarkedForDeletion());
     }
 
     /**

@@ -120,10 +120,11 @@ final class RolloutStep {
                 volumes.problem(),
                 unreadyNodes.describe(seen.pods(), context.getClient()),
                 ClientAccess.wrongSelector(
-                        cluster,
-                        context.getSecondaryResources(Service.class),
-                        context.getSecondaryResources(Pod.class),
-                        nodes.primaries()));
+                                cluster, context.getSecondaryResources(Service.class), pods, nodes.primaries())
+                        .or(() -> ClientAccess.slowShutdown(pods, nodes.primaries(), clock.instant())));
+        if (ClientAccess.terminating(pods, nodes.primaries()).findAny().isPresent()) {
+            pass.repeatWithin(Duration.ofSeconds(2));
+        }
         ClusterState state = ClusterState.of(error, rollout, nodes, seen.pods())
                 .with(faults)
                 .at(cluster, progressDeadline, clock.instant());

@@ -2,6 +2,8 @@ package io.redtier.operator.rediscluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -13,14 +15,37 @@ import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
 import io.redtier.operator.rediscluster.resources.Services.PrimaryService;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ClientAccessTest {
 
     private final RedisCluster cluster = Specs.sentinel();
     private final List<Service> services = List.of(serviceOf(cluster));
+
+    @Test
+    void reportsAPrimaryThatShutsDownForLongerThanASwitchoverTakes() {
+        Instant deleted = Instant.parse("2026-01-01T00:00:00Z");
+        List<Pod> pods = List.of(new PodBuilder()
+                .withNewMetadata()
+                .withName("shop-0")
+                .withDeletionTimestamp(deleted.plusSeconds(60).toString())
+                .withDeletionGracePeriodSeconds(60L)
+                .endMetadata()
+                .build());
+
+        assertThat(ClientAccess.slowShutdown(pods, Set.of("shop-0"), deleted.plusSeconds(3)))
+                .isEmpty();
+        assertThat(ClientAccess.slowShutdown(pods, Set.of("shop-1"), deleted.plusSeconds(8)))
+                .isEmpty();
+        assertThat(ClientAccess.slowShutdown(pods, Set.of("shop-0"), deleted.plusSeconds(8))
+                        .orElseThrow()
+                        .message())
+                .startsWith("shop-0 is shutting down");
+    }
 
     @Test
     void clientsNeedTheServiceAndTheSecretOfThisVeryRedisCluster() {

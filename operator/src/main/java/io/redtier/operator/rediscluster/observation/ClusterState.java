@@ -159,7 +159,7 @@ public record ClusterState(
 
     /** Returns why writes fail even if the pods of all primaries are ready; empty if nothing prevents them. */
     public Optional<BlockingError> whyWritesFail() {
-        return barrier.or(faults::wrongSelector).or(this::rejection).or(this::clusterDown);
+        return barrier.or(faults::noEndpoint).or(this::rejection).or(this::clusterDown);
     }
 
     /** The readiness probe notices some of these issues much later, and others never. */

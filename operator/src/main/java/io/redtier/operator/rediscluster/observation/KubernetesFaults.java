@@ -10,10 +10,10 @@ import java.util.Optional;
  *
  * @param deletedClaims the PersistentVolumeClaims that are being deleted, with the remedy
  * @param unreadyNodes one sentence for each Kubernetes node that is NotReady and has pods of the RedisCluster
- * @param wrongSelector why the Service for writes does not select the primary
+ * @param noEndpoint why the Service for writes does not lead to a working primary
  */
 public record KubernetesFaults(
-        Optional<Problem> deletedClaims, List<String> unreadyNodes, Optional<BlockingError> wrongSelector) {
+        Optional<Problem> deletedClaims, List<String> unreadyNodes, Optional<BlockingError> noEndpoint) {
 
     public static final KubernetesFaults NONE = new KubernetesFaults(Optional.empty(), List.of(), Optional.empty());
 
