@@ -49,6 +49,17 @@
     </dependency>
     <dependency>
       <groupId>io.redtier</groupId>
+      <artifactId>redtier-testkit-yaml</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
       <artifactId>redtier-runtime</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

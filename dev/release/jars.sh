@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The stages libraries and programs, which run Maven. Sourced by release.sh.
 
-LIBRARY_MODULES=runtime,testkit,spring/starter,spring/starter-test,quarkus/runtime,quarkus/deployment
+LIBRARY_MODULES=runtime,testkit,testkit-yaml,spring/starter,spring/starter-test,quarkus/runtime,quarkus/deployment
 
 # release_maven ARGUMENT...: tests and linters are left to the checks that precede a release.
 release_maven() {
@@ -11,7 +11,7 @@ release_maven() {
 
 release_libraries() {
   rm -rf "$RELEASE/maven"
-  progress "built and signed the libraries" release_maven -Prelease -pl "$LIBRARY_MODULES,dev/testredis" deploy -Dmaven.install.skip=true \
+  progress "built and signed the libraries" release_maven -Prelease -pl "$LIBRARY_MODULES,!:redtier-parent" -am deploy -Dmaven.install.skip=true \
     "-DaltDeploymentRepository=release::file:$RELEASE/maven"
   # These jars are empty, and only the build's own modules depend on them.
   find "$RELEASE/maven" -name "*-$VERSION-tests.jar*" -delete

@@ -60,6 +60,11 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.redtier</groupId>
+      <artifactId>redtier-testkit-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The starter's own tests, here with Spring Boot 4. -->
     <dependency>
       <groupId>io.redtier</groupId>
@@ -220,6 +225,13 @@
             <includes>
               <include>io.redtier.spring.test</include>
             </includes>
+            <!-- Added in 1.1.0. japicmp takes a new element of an annotation for an abstract method, although it has a default. -->
+            <excludes>
+              <exclude>io.redtier.spring.test.AutoConfigureTestRedtier#namespace()</exclude>
+              <exclude>io.redtier.spring.test.AutoConfigureTestRedtier#workload()</exclude>
+              <exclude>io.redtier.spring.test.RedtierTest#namespace()</exclude>
+              <exclude>io.redtier.spring.test.RedtierTest#workload()</exclude>
+            </excludes>
           </parameter>
         </configuration>
       </plugin>

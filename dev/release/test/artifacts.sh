@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The stages signatures and contents, which inspect the published release. Sourced by suite.sh.
 
-LIBRARIES=(redtier-{runtime,testkit,spring-boot-starter,spring-boot-starter-test,quarkus,quarkus-deployment})
+LIBRARIES=(redtier-{runtime,testkit,testkit-yaml,spring-boot-starter,spring-boot-starter-test,quarkus,quarkus-deployment})
 
 # verify VERB KEY ARGUMENT...
 verify() { as_user cosign "$1" --key "$2" --insecure-ignore-tlog "${@:3}"; }

@@ -1,12 +1,16 @@
 package io.redtier.apps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +66,36 @@ class AddRedtierPageIT {
     @Slow
     void quarkus() throws Exception {
         servesAndLimits(app("Quarkus"));
+    }
+
+    /** Also shows that the Quarkus BOM, whose Protocol Buffers are too old for the compiler, does not reach it. */
+    @Test
+    @Slow
+    void quarkusDevModeFollowsKubernetesManifests() throws Exception {
+        String arguments = app("Quarkus").arguments();
+        PageApp shop = new PageApp(folder, repository, null, arguments);
+        shop.replace("pom.xml", "<artifactId>quarkus-rest</artifactId>", """
+                <artifactId>quarkus-rest</artifactId></dependency><dependency><groupId>io.redtier</groupId>
+                <artifactId>redtier-testkit-yaml</artifactId><version>%s</version><scope>provided</scope>
+                """.formatted(LocalRepository.VERSION));
+        Files.writeString(
+                Files.createDirectories(folder.resolve("src/main/resources")).resolve("application.properties"),
+                "quarkus.redtier.devservices.manifests=k8s");
+        Files.copy(
+                Path.of("../../crds/examples/shop.yaml"),
+                Files.createDirectory(folder.resolve("k8s")).resolve("shop.yaml"));
+
+        try (PageApp.Running running = shop.start()) {
+            assertThat(running.get("/reports/bob").statusCode()).isEqualTo(200);
+            assertThat(running.get("/products/42").body())
+                    .isEqualTo(running.get("/products/42").body());
+
+            shop.replace("k8s/shop.yaml", "limit: 20", "limit: 0");
+            AtomicInteger user = new AtomicInteger();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            running.get("/reports/" + user.incrementAndGet()).statusCode() != 200);
+        }
     }
 
     private static void servesAndLimits(PageApp shop) throws Exception {

@@ -18,6 +18,7 @@ record LocalRepository(Path folder) {
         add("redtier-runtime", "runtime");
         add("redtier-spring-boot-starter", "spring/starter");
         add("redtier-testkit", "testkit");
+        add("redtier-testkit-yaml", "testkit-yaml");
         add("redtier-quarkus", "quarkus/runtime");
         add("redtier-quarkus-deployment", "quarkus/deployment");
     }

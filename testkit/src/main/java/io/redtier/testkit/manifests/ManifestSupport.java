@@ -25,11 +25,6 @@ public final class ManifestSupport {
         return API_VERSION.matcher(text).find() && !text.contains("\"schemaVersion\"");
     }
 
-    /** Returns whether a file of a directory is read. */
-    public static boolean isManifestFile(String name) {
-        return FILE.matcher(name).matches();
-    }
-
     /** Returns the contents of the files, and of the directories' YAML and JSON files, by their paths. */
     public static Map<String, byte[]> read(List<Path> paths) throws IOException {
         Map<String, byte[]> files = new LinkedHashMap<>();
@@ -47,7 +42,8 @@ public final class ManifestSupport {
 
     private static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> isManifestFile(entry.getFileName().toString()))
+            return entries.filter(entry ->
+                            FILE.matcher(entry.getFileName().toString()).matches())
                     .filter(Files::isRegularFile)
                     .sorted()
                     .toList();

@@ -22,6 +22,16 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface AutoConfigureTestRedtier {
-    /** The policy document on the class path. If the default one is missing, the policies in the properties apply. */
+    /**
+     * The policy document or the Kubernetes manifests on the class path, or manifests outside of it, as in {@code file:k8s}.
+     * Manifests need the test dependency {@code redtier-testkit-yaml}. If the default document is missing, {@code
+     * redtier/policies.yaml} applies, or else the policies in the properties.
+     */
     String policies() default "redtier/policies.json";
+
+    /** The workload whose policies apply, if the manifests target several. */
+    String workload() default "";
+
+    /** The namespace of the manifests that name none. */
+    String namespace() default "default";
 }

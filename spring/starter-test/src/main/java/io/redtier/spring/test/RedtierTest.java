@@ -36,7 +36,19 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @EnableCaching
 @AutoConfigureTestRedtier
 public @interface RedtierTest {
-    /** The policy document on the class path. If the default one is missing, the policies in the properties apply. */
+    /**
+     * The policy document or the Kubernetes manifests on the class path, or manifests outside of it, as in {@code file:k8s}.
+     * Manifests need the test dependency {@code redtier-testkit-yaml}. If the default document is missing, {@code
+     * redtier/policies.yaml} applies, or else the policies in the properties.
+     */
     @AliasFor(annotation = AutoConfigureTestRedtier.class)
     String policies() default "redtier/policies.json";
+
+    /** The workload whose policies apply, if the manifests target several. */
+    @AliasFor(annotation = AutoConfigureTestRedtier.class)
+    String workload() default "";
+
+    /** The namespace of the manifests that name none. */
+    @AliasFor(annotation = AutoConfigureTestRedtier.class)
+    String namespace() default "default";
 }

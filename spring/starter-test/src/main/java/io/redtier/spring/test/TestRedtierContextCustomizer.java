@@ -4,10 +4,12 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.spring.PolicyProperties;
 import io.redtier.testkit.InMemoryRedtier;
+import io.redtier.testkit.PolicyManifests;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.TypeExcludeFilter;
@@ -22,10 +24,11 @@ import org.springframework.test.context.MergedContextConfiguration;
 /**
  * Adds the library on a Redis in memory to the application of a test. Tests with the same one share an application.
  *
- * @param policies where the class path has the policy document
- * @param only     whether nothing of the application is started but what the test imports
+ * @param policies where the policy document or the manifests are
+ * @param only whether nothing of the application is started but what the test imports
  */
-record TestRedtierContextCustomizer(String policies, boolean only) implements ContextCustomizer {
+record TestRedtierContextCustomizer(String policies, String namespace, String workload, boolean only)
+        implements ContextCustomizer {
     private static final String DEFAULT_POLICIES = "redtier/policies.json";
 
     @Override
@@ -50,6 +53,13 @@ record TestRedtierContextCustomizer(String policies, boolean only) implements Co
     private InMemoryRedtier start(ConfigurableEnvironment environment) {
         try {
             ClassPathResource file = new ClassPathResource(policies);
+            Optional<PolicyManifests> manifests = policies.equals(DEFAULT_POLICIES) && !file.exists()
+                    ? TestManifests.byDefault()
+                    : TestManifests.at(policies);
+            if (manifests.isPresent()) {
+                return InMemoryRedtier.start(
+                        manifests.get().namespace(namespace).workload(workload).document());
+            }
             if (file.exists()) {
                 return InMemoryRedtier.start(file.getContentAsString(StandardCharsets.UTF_8));
             }
@@ -60,7 +70,8 @@ record TestRedtierContextCustomizer(String policies, boolean only) implements Co
             }
             return InMemoryRedtier.start(DeclaredPolicies.of(PolicyProperties.withoutConnection(environment))
                     .orElseThrow(() -> new FileNotFoundException(
-                            missing + ", or declare policies in properties such as redtier.caches.<name>.ttl"))
+                            missing + ", or declare policies in properties such as redtier.caches.<name>.ttl;"
+                                    + " manifests in redtier/policies.yaml need the dependency redtier-testkit-yaml"))
                     .document());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -16,6 +16,9 @@ final class TestRedtierContextCustomizerFactory implements ContextCustomizerFact
         return found == null
                 ? null
                 : new TestRedtierContextCustomizer(
-                        found.policies(), TestContextAnnotationUtils.hasAnnotation(test, RedtierTest.class));
+                        found.policies(),
+                        found.namespace(),
+                        found.workload(),
+                        TestContextAnnotationUtils.hasAnnotation(test, RedtierTest.class));
     }
 }

@@ -17,12 +17,14 @@ class PoliciesFromPropertiesTest {
 
     private static ApplicationContextRunner application(String policies) {
         return new ApplicationContextRunner()
-                .withInitializer(
-                        context -> new TestRedtierContextCustomizer(policies, false).customizeContext(context, null));
+                .withInitializer(context -> new TestRedtierContextCustomizer(policies, "default", "", false)
+                        .customizeContext(context, null));
     }
 
     private static ApplicationContextRunner withoutDocument() {
-        return application(DEFAULT).withClassLoader(new FilteredClassLoader(new ClassPathResource(DEFAULT)));
+        return application(DEFAULT)
+                .withClassLoader(new FilteredClassLoader(
+                        new ClassPathResource(DEFAULT), new ClassPathResource("redtier/policies.yaml")));
     }
 
     @Test

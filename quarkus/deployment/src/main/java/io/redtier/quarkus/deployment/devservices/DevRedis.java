@@ -3,17 +3,18 @@ package io.redtier.quarkus.deployment.devservices;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.testkit.redis.MemoryRedis;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,20 +29,20 @@ import org.jboss.logging.Logger;
 final class DevRedis implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(DevRedis.class);
 
-    private final List<Path> files;
     private final Map<String, MemoryRedis> servers = new ConcurrentHashMap<>();
     private final ScheduledExecutorService follower = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "redtier-dev-policies");
         thread.setDaemon(true);
         return thread;
     });
+    private DevSource source;
     private Path directory;
-    private byte[] last;
+    private Map<String, ByteBuffer> last = Map.of();
+    private String lastProblem;
     private long generation;
 
-    /** @param files where the policies may be; the first that exists counts */
-    DevRedis(List<Path> files) {
-        this.files = files;
+    DevRedis(DevSource source) {
+        this.source = source;
     }
 
     void start() {
@@ -54,11 +55,25 @@ final class DevRedis implements AutoCloseable {
         }
         follow();
         if (generation > 0) {
-            LOG.infof("started an in-memory Redis with the policies from %s", DevPolicies.FILE);
-        } else {
+            LOG.infof("started an in-memory Redis with the policies from %s", String.join(", ", last.keySet()));
+        } else if (lastProblem == null) {
             LOG.infof("this application has no policies yet; define them in src/main/resources/%s", DevPolicies.FILE);
         }
         var unused = follower.scheduleWithFixedDelay(this::follow, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Follows another source from now on. Dev mode keeps this Redis when the application's settings change. */
+    synchronized void use(DevSource next) {
+        if (!next.equals(source)) {
+            source = next;
+            last = Map.of();
+        }
+        follow();
+    }
+
+    /** Returns why the present Kubernetes manifests are not in effect; empty if they are, or if there are none. */
+    synchronized Optional<String> manifestProblem() {
+        return Optional.ofNullable(lastProblem).filter(problem -> source.hasManifests());
     }
 
     private Path policies() {
@@ -79,19 +94,29 @@ final class DevRedis implements AutoCloseable {
 
     /** Publishes the policies if they have changed; wrong ones leave the former in force. */
     private synchronized void follow() {
-        Optional<Path> file = files.stream().filter(Files::isRegularFile).findFirst();
-        if (file.isEmpty() || follower.isShutdown()) {
+        if (follower.isShutdown()) {
             return;
         }
         try {
-            byte[] written = Files.readAllBytes(file.get());
-            if (!Arrays.equals(written, last)) {
-                last = written;
-                publish(DevPolicies.document(written, generation + 1, this::address));
+            Map<String, byte[]> files = source.read();
+            Map<String, ByteBuffer> contents = new TreeMap<>();
+            files.forEach((name, content) -> contents.put(name, ByteBuffer.wrap(content)));
+            if (!files.isEmpty() && !contents.equals(last)) {
+                last = contents;
+                lastProblem = null;
+                publish(DevPolicies.document(source.policies(files), generation + 1, this::address));
             }
         } catch (IOException | RuntimeException e) {
             // Unchecked exceptions, too: the next change must be seen.
-            LOG.warnf("cannot load the policies from %s: %s", file.get(), e.getMessage());
+            String problem = "cannot load the policies from " + source.describe() + ": " + e.getMessage();
+            if (!problem.equals(lastProblem)) {
+                LOG.warn(problem);
+            }
+            lastProblem = problem;
+            if (e instanceof FileNotFoundException) {
+                // The files may return with the same contents.
+                last = Map.of();
+            }
         }
     }
 

@@ -4,6 +4,8 @@ import io.quarkus.runtime.annotations.ConfigPhase;
 import io.quarkus.runtime.annotations.ConfigRoot;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
+import java.util.List;
+import java.util.Optional;
 
 /** Build-time settings. */
 @ConfigMapping(prefix = "quarkus.redtier")
@@ -16,10 +18,23 @@ public interface RedtierBuildTimeConfig {
     interface DevServices {
         /**
          * Whether dev mode and tests start an in-memory Redis with the policies from the resource
-         * {@code redtier/policies.json}. Applies only if no policy directory is configured or mounted, and the
-         * properties declare no policies.
+         * {@code redtier/policies.json} or {@code redtier/policies.yaml}, or from {@code manifests}. Applies only if no
+         * policy directory is configured or mounted. Without {@code manifests}, policies in the properties disable it too.
          */
         @WithDefault("true")
         boolean enabled();
+
+        /**
+         * Files and directories of Kubernetes manifests with the policies, relative to the module's directory. They need
+         * the dependency {@code io.redtier:redtier-testkit-yaml} with the scope {@code provided}.
+         */
+        Optional<List<String>> manifests();
+
+        /** The workload whose policies apply, if the manifests target several. */
+        Optional<String> workload();
+
+        /** The namespace of the manifests that name none. */
+        @WithDefault("default")
+        String namespace();
     }
 }

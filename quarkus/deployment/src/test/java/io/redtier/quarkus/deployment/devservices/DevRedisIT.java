@@ -24,7 +24,8 @@ class DevRedisIT {
 
     @Test
     void aChangeOfTheFileTakesEffectWhileTheAppRuns() throws IOException {
-        try (DevRedis redis = new DevRedis(List.of(resources.resolve("policies.json")))) {
+        try (DevRedis redis =
+                new DevRedis(new DevSource(List.of(), List.of(resources.resolve("policies.json")), "default", ""))) {
             redis.start();
             try (Redtier redtier = Redtier.builder()
                     .policyDirectory(Path.of(redis.policyDirectory()))
@@ -37,6 +38,22 @@ class DevRedisIT {
                 write("{\"caches\": {\"products\": {\"ttl\": \"2h\"}}}");
                 awaitGeneration(redtier, 2);
             }
+        }
+    }
+
+    @Test
+    void changedSettingsReplaceTheSource() throws IOException {
+        write("{\"caches\": {\"products\": {\"ttl\": \"1h\"}}}");
+        try (DevRedis redis =
+                new DevRedis(new DevSource(List.of(resources.resolve("k9s")), List.of(), "default", ""))) {
+            redis.start();
+            assertThat(redis.manifestProblem().orElseThrow()).contains("k9s does not exist");
+
+            redis.use(new DevSource(List.of(), List.of(resources.resolve("policies.json")), "default", ""));
+            assertThat(redis.manifestProblem()).isEmpty();
+            assertThat(Path.of(redis.policyDirectory(), "policies.json"))
+                    .content()
+                    .contains("products");
         }
     }
 
