@@ -2,7 +2,7 @@
 #
 #   docker build -f operator/Dockerfile -t redtier/operator:1.1.0-SNAPSHOT .
 #
-# ./redtier images builds all three, also where Docker Hub can't be reached.
+# ./redtier images builds all images, also where Docker Hub can't be reached.
 
 # The base needs Java 17 or later. The JDK only compiles the sources.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre-noble

@@ -1,6 +1,7 @@
-# Container images of operator, sidecar and sample app. Sourced; expects ROOT, STATE, tools.sh and build.sh.
+# Container images of operator, sidecar, sample app and plugin. Sourced; expects ROOT, STATE, tools.sh and build.sh.
 
-IMAGE_MODULES=(operator sidecar sample-app)
+CLUSTER_IMAGE_MODULES=(operator sidecar sample-app)
+IMAGE_MODULES=("${CLUSTER_IMAGE_MODULES[@]}" plugin)
 # The tag without -noble has the Go program pebble, which Redtier does not use and whose advisories would stop a release.
 IMAGE_BASE=docker.io/library/eclipse-temurin:25-jre-noble
 
@@ -37,7 +38,7 @@ images() {
   for module in "${IMAGE_MODULES[@]}"; do
     progress "built $(image_name "$module")" build_image "$module"
     [ -z "$push" ] || progress "pushed $(pushed_name "$module")" push_image "$module"
-    [ -z "$load" ] || progress "loaded $(image_name "$module") into $load" load_image "$module"
+    [[ -z $load || $module == plugin ]] || progress "loaded $(image_name "$module") into $load" load_image "$module"
   done
   [ -z "$IMAGE_JARS" ] || rm -rf "$IMAGE_JARS"
   show_images
@@ -117,7 +118,9 @@ prepare_jars() {
 gather_jars() {
   local target=$2/$1/target
   mkdir -p "$target" "$2/dev/demo" && cp -R "$ROOT/LICENSE" "$2/" && cp -R "$ROOT/dev/demo/image" "$2/dev/demo/" && cd "$ROOT/$1/target" \
-    && if [ -d quarkus-app ]; then cp -R quarkus-app "$target/"; else cp -R sidecar.jar lib native jvm.options training "$target/"; fi
+    && if [ -d quarkus-app ]; then cp -R quarkus-app "$target/"
+    elif [ "$1" = plugin ]; then cp -R kubectl-redtier.jar lib "$target/"
+    else cp -R sidecar.jar lib native jvm.options training "$target/"; fi
 }
 
 build_image() {

@@ -38,7 +38,7 @@ CONTAINERFILE
   add_image_java "$NODE_BASE"
   BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$JAVA_BASE" | sed -n '/^  ok /p'
   local module
-  for module in "${IMAGE_MODULES[@]}"; do NODE_IMAGES+=("docker.io/redtier/$module:$(product_version)"); done
+  for module in "${CLUSTER_IMAGE_MODULES[@]}"; do NODE_IMAGES+=("docker.io/redtier/$module:$(product_version)"); done
 }
 
 # The databases of ./redtier demo --context, from the programs that the embedded cluster uses.
