@@ -71,6 +71,7 @@ demo() {
   [ -z "$story" ] || read -ra servers <<<"$(sed -n 's/^# servers: //p' "$ROOT/dev/demo/stories/$story")"
   [ ${#servers[@]} -eq 0 ] || ensure_servers "${servers[@]}"
   case "${needs%% *}" in
+    nothing) rm -rf "$DEMO" && mkdir -p "$DEMO" ;;
     cluster)
       ensure_devcluster
       start_demo
@@ -240,6 +241,7 @@ TRY
 stop_demo() {
   local status=$?
   trap '' INT TERM
+  [ -z "${ON_EXIT:-}" ] || "$ON_EXIT"
   stop_jobs "$CLUSTER_PID"
   if [ -n "$CLUSTER_PID" ] && kill -0 "$CLUSTER_PID" 2>/dev/null; then
     say "Stopping the embedded cluster"

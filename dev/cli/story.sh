@@ -2,6 +2,8 @@
 # Sourced by demo.sh; the first untrue step ends the run with a non-zero status.
 # A story with the line "# needs: cluster" gets the embedded Kubernetes alone, one with "# needs: images" what it can start operator and
 # sample app from, one with "# needs: operator" an operator without sample app, and with "valkey" at its end Valkey 8 where it can be had.
+# A story with the line "# needs: nothing" builds and starts what it needs itself.
+# If ON_EXIT names a function, the function runs when the demo stops.
 # A line such as "# servers: redis-8.8" names the servers of servers.sh that are fetched first.
 # A story with the line "# any cluster" also runs with --context; see demo-context.sh.
 
@@ -20,6 +22,7 @@ seen() { printf '      %s\n' "$*"; }
 untrue() {
   printf '    FAILED: %s\n' "$*" >&2
   [ -z "${ON_FAILURE:-}" ] || "$ON_FAILURE"
+  [ -n "$CLUSTER_PID$CONTEXT" ] || exit 1
   kubectl get pods -A -o wide >&2 || :
   kubectl get rdc,cpol,rlim -A >&2 2>/dev/null || :
   exit 1

@@ -13,9 +13,12 @@ const counts = {jobs: 0};
 // Mails are slow until the scenario has injected its faults, so that most jobs are still waiting by then.
 let mailMillis = 200;
 
+// Only outside of a pod does the API need a token.
+const apiHeaders = {'Redtier-Api': '1', ...process.env.REDTIER_API_TOKEN && {Authorization: `Bearer ${process.env.REDTIER_API_TOKEN}`}};
+
 async function api(method, path, body, signal) {
   const response = await fetch(`${process.env.REDTIER_API_URL}/v1/${path}`, {
-    method, signal, headers: {'Redtier-Api': '1'}, body: JSON.stringify(body)});
+    method, signal, headers: apiHeaders, body: JSON.stringify(body)});
   if (!response.ok) throw Object.assign(new Error(), await response.json());
   return response;
 }
