@@ -43,7 +43,7 @@ final class SchemaCheck {
     static Optional<Resource> admit(Manifest manifest, List<Finding> findings) {
         List<Finding> errors = new ArrayList<>(typeErrors(manifest));
         Optional<Resource> resource = errors.isEmpty()
-                ? admit(manifest, ResourceKind.named(manifest.kind()).orElseThrow(), errors)
+                ? admit(manifest, ResourceKind.named(manifest.kind()).orElseThrow(), errors, findings)
                 : Optional.empty();
         findings.addAll(errors);
         return resource;
@@ -70,11 +70,16 @@ final class SchemaCheck {
         return value.isEmpty() ? "is missing; " : "\"" + value + "\" is unknown; ";
     }
 
-    private static Optional<Resource> admit(Manifest manifest, ResourceKind kind, List<Finding> errors) {
+    private static Optional<Resource> admit(
+            Manifest manifest, ResourceKind kind, List<Finding> errors, List<Finding> warnings) {
         ObjectNode sent = manifest.json().deepCopy();
+        removeNulls(sent);
         CrdSchema schema = kind.schema();
-        MetadataCheck.unknownFields(sent).forEach(field -> errors.add(error(manifest, field)));
-        schema.describeUnknownFields(sent).forEach(field -> errors.add(error(manifest, field)));
+        List<UnknownField> rejected = unknownFields(sent, schema);
+        rejected.forEach(field -> errors.add(finding(manifest, field, Severity.error)));
+        unknownFields(manifest.json(), schema).stream()
+                .filter(field -> !rejected.contains(field))
+                .forEach(field -> warnings.add(finding(manifest, field, Severity.warning)));
         MetadataCheck.complete(sent, manifest.namespace()).forEach(cause -> errors.add(error(manifest, cause)));
         try {
             ObjectNode stored = schema.admit(sent, null);
@@ -83,6 +88,20 @@ final class SchemaCheck {
             e.causes().stream().distinct().forEach(cause -> errors.add(error(manifest, cause)));
             return Optional.empty();
         }
+    }
+
+    /** {@code kubectl apply} does not send fields without a value, so the API server cannot reject them. */
+    private static void removeNulls(JsonNode json) {
+        if (json instanceof ObjectNode object) {
+            object.removeNulls();
+        }
+        json.forEach(SchemaCheck::removeNulls);
+    }
+
+    private static List<UnknownField> unknownFields(ObjectNode object, CrdSchema schema) {
+        return Stream.concat(
+                        MetadataCheck.unknownFields(object).stream(), schema.describeUnknownFields(object).stream())
+                .toList();
     }
 
     private static Optional<Resource> typed(
@@ -105,7 +124,7 @@ final class SchemaCheck {
         }
     }
 
-    private static Finding error(Manifest manifest, UnknownField field) {
+    private static Finding finding(Manifest manifest, UnknownField field, Severity severity) {
         String remedy;
         if (field.name().contains("{{")) {
             remedy = SyntaxErrors.TEMPLATE;
@@ -117,7 +136,7 @@ final class SchemaCheck {
             remedy = field.known().isEmpty() ? "remove it" : Spelling.remedy(field.name(), field.known());
         }
         return manifest.findingAt(
-                field.path(), Severity.error, "UnknownField", "unknown field \"" + field.path() + "\"; " + remedy);
+                field.path(), severity, "UnknownField", "unknown field \"" + field.path() + "\"; " + remedy);
     }
 
     private static Finding error(Manifest manifest, Cause cause) {

@@ -55,17 +55,16 @@ record Document(String text, int firstLine) {
     /** Returns what the YAML parser can read. JSON is YAML, except for tabs, the escape of a slash, and several objects in a row. */
     List<Document> asYaml() throws SyntaxException {
         Matcher json = JSON_OBJECT.matcher(text);
-        List<Document> documents = json.lookingAt()
+        return json.lookingAt()
                 ? new Document(text.substring(json.start(1)), lineAt(json.start(1))).jsonValues()
                 : List.of(this);
-        for (Document document : documents) {
-            if (document.text.length() > MAX_CHARACTERS) {
-                throw new SyntaxException(
-                        document.firstLine,
-                        "the document has more than " + (MAX_CHARACTERS >> 20) + " MiB; split it into several");
-            }
+    }
+
+    void checkSize() throws SyntaxException {
+        if (text.length() > MAX_CHARACTERS) {
+            throw new SyntaxException(
+                    firstLine, "the document has more than " + (MAX_CHARACTERS >> 20) + " MiB; split it into several");
         }
-        return documents;
     }
 
     private static String jsonAsYaml(String json) {

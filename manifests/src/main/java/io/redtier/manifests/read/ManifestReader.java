@@ -54,18 +54,34 @@ public final class ManifestReader {
 
     private void read(String file, Document document) {
         try {
-            for (Document yaml : document.asYaml()) {
-                for (YamlTree.Value root : parse(file, yaml)) {
-                    add(file, root.json(), root.lines());
-                }
-            }
+            roots(file, document).forEach(root -> add(file, root.json(), root.lines()));
         } catch (SyntaxException e) {
             SyntaxException cause = SyntaxErrors.rootCause(e, document);
             findings.add(new Finding(Severity.error, file, cause.line(), null, SYNTAX, cause.getMessage()));
         }
     }
 
+    private List<YamlTree.Value> roots(String file, Document document) throws SyntaxException {
+        List<Document> parts;
+        try {
+            parts = document.asYaml();
+        } catch (SyntaxException invalidJson) {
+            // YAML may start like JSON, and may add comments to it.
+            try {
+                return parse(file, document);
+            } catch (SyntaxException invalidYaml) {
+                throw expansion.isExceeded() ? invalidYaml : invalidJson;
+            }
+        }
+        List<YamlTree.Value> roots = new ArrayList<>();
+        for (Document part : parts) {
+            roots.addAll(parse(file, part));
+        }
+        return roots;
+    }
+
     private List<YamlTree.Value> parse(String file, Document document) throws SyntaxException {
+        document.checkSize();
         try {
             return new YamlTree(
                             document,

@@ -1,5 +1,6 @@
 package io.redtier.manifests.read;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,9 +59,16 @@ public final class SyntaxErrors {
         if (action.find() && document.lineAt(action.start()) <= symptom.line()) {
             return new SyntaxException(document.lineAt(action.start()), TEMPLATE);
         }
-        return hasSpecialSpace(document.line(symptom.line()))
-                ? new SyntaxException(symptom.line(), "the line has a no-break space; replace it with a normal space")
-                : symptom;
+        if (document.line(symptom.line()).startsWith("```")) {
+            return new SyntaxException(symptom.line(), "this is a code fence of Markdown; remove the line");
+        }
+        // After a colon, such a space turns the line into a text that continues in the next line.
+        for (int line : List.of(symptom.line(), symptom.line() - 1)) {
+            if (hasSpecialSpace(document.line(line))) {
+                return new SyntaxException(line, "the line has a no-break space; replace it with a normal space");
+            }
+        }
+        return symptom;
     }
 
     /** Returns whether the text has a space that YAML does not treat as one, as text from web pages often does. */

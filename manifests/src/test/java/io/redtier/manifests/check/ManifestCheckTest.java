@@ -115,7 +115,6 @@ class ManifestCheckTest {
             ttl: 1h           | ttl: off            | 11 | also reads yes, no, on and off as Booleans
             ttl: 1h           | ttl: "{{ .ttl }}"   | 11 | this is an unrendered template
             lease: 10s        | lease: 1ms          | 13 | spec.locks[payment].lease
-            lease: 10s        | lease:10s           | 13 | add a space after the colon
             kind: CachePolicy | kind: Cachepolicy   | 2  | did you mean CachePolicy?
             kind: CachePolicy | Kind: CachePolicy   | 1  | kind: is missing
             redtier.io/v1     | redtier.io/v2       | 1  | use redtier.io/v1
@@ -128,6 +127,18 @@ class ManifestCheckTest {
         assertThat(found(CACHES.replace(right, wrong), Severity.error))
                 .anySatisfy(error ->
                         assertThat(error).startsWith("f:" + line + ": ").contains(message));
+    }
+
+    @Test
+    void anUnknownFieldWithoutAValueIsAWarningBecauseKubectlDropsIt() {
+        String yaml = CACHES.replace("lease: 10s", "lease: 10s, maxWait:5s");
+
+        assertThat(found(yaml, Severity.error)).isEmpty();
+        assertThat(found(yaml, Severity.warning))
+                .singleElement()
+                .asString()
+                .startsWith("f:13: ")
+                .endsWith("add a space after the colon");
     }
 
     @Test

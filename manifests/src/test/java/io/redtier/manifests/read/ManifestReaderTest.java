@@ -45,6 +45,14 @@ class ManifestReaderTest {
                 arguments("UTF-16", 1, ("\uFEFF" + YAML).getBytes(UTF_16LE)),
                 arguments("JSON with tabs", 1, JSON.getBytes(UTF_8)),
                 arguments("JSON in a row", 3, (JSON + JSON + "\n---\n" + JSON).getBytes(UTF_8)),
+                arguments(
+                        "JSON with a comment",
+                        2,
+                        ("---\n" + JSON.replaceAll("\t|\\\\(?=/)", "") + "\n# next\n---\n" + YAML).getBytes(UTF_8)),
+                arguments(
+                        "YAML that starts like JSON",
+                        1,
+                        "{\"apiVersion\": redtier.io/v1, kind: A, spec: {name: ä/b},}".getBytes(UTF_8)),
                 arguments("a List", 2, ("{\"kind\":\"List\",\"items\":[" + JSON + "," + JSON + "]}").getBytes(UTF_8)),
                 arguments(
                         "a typed list",
@@ -133,10 +141,12 @@ class ManifestReaderTest {
                 arguments("{{- if .Values.on }}\nkind: B\n{{- end }}\n", "f:2: error: this is an unrendered template"),
                 arguments("a:\n  b: 1\n c: 2\n", "f:4: error: invalid YAML"),
                 arguments("a: 1\n<<<<<<< HEAD\nb: 2\n", "f:3: error: this is a marker of a merge conflict"),
+                arguments("a:\u00a01\nb: 2\n", "f:2: error: the line has a no-break space"),
+                arguments("```yaml\na: 1\n```\n", "f:2: error: this is a code fence"),
                 arguments("a: *b\n", "f:2: error: the alias *b"),
                 arguments("a: &a [*a]\n", "f:2: error: the alias *a"),
                 arguments("a: 1\nb: \0\n", "f:3: error: the control character U+0000"),
-                arguments("{\"a\": 1,\n}\n", "f:3: error: invalid JSON"),
+                arguments("{\"a\": 1,\n\"b\": 2]\n", "f:3: error: invalid JSON"),
                 arguments("- apiVersion: redtier.io/v1\n", "f:2: error: this document is not a Kubernetes object"),
                 arguments("a: " + "[".repeat(5000) + "\n", "f:2: error: the document has more than 100 levels"),
                 arguments("# " + "x".repeat(3 << 20) + "\n", "f:1: error: the document has more than 3 MiB"));

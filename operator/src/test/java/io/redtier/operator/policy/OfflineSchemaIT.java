@@ -46,6 +46,8 @@ class OfflineSchemaIT {
             "caches: {a: {ttl: 1h, nearCache: null}}",
             "caches: {a: {ttl: 1h}, b: null}",
             "caches: {a: {ttl: 1h, unknown: null}}",
+            "caches: {a: {ttl: 1h, unknown: {inner: null}}}",
+            "caches: {b: null}",
             "caches: {a: {ttl: 1h}}\n  suspend: Off",
             "caches: {a: {ttl: 1h}}\n  suspend: oFF",
             "caches: {a: {ttl: 1h}}\nstatus: {revision: 1}",
