@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
                 + " Kubernetes. Needs no cluster. Keeps the previous document if a manifest has an error.")
 final class RenderCommand implements Callable<Integer> {
 
-    private static final long POLL_MILLIS = 250;
+    /** A change needs two polls here and up to 2 s in the library, and must apply within 3 s. */
+    private static final long POLL_MILLIS = 100;
 
     @Option(
             names = {"-f", "--filename"},
@@ -125,17 +126,23 @@ final class RenderCommand implements Callable<Integer> {
     private void watch(ManifestFiles files, Snapshot first) throws InterruptedException {
         Snapshot handled = first;
         Snapshot previous = first;
-        boolean written = tryRender(first);
+        boolean expected = renderAndExpectFile(first);
         while (true) {
             Thread.sleep(POLL_MILLIS);
             Snapshot now = snapshot(files);
-            boolean lost = written && !Files.exists(directory.file());
+            boolean lost = expected && !Files.exists(directory.file());
             if (now.equals(previous) && (lost || !now.equals(handled))) {
                 handled = now;
-                written = tryRender(now);
+                expected = renderAndExpectFile(now);
             }
             previous = now;
         }
+    }
+
+    /** Returns whether the output file should exist now. Its removal causes another attempt, also after a failure. */
+    private boolean renderAndExpectFile(Snapshot snapshot) {
+        boolean existed = Files.exists(directory.file());
+        return tryRender(snapshot) || existed;
     }
 
     private Snapshot snapshot(ManifestFiles files) {

@@ -163,6 +163,12 @@ class OfflineCommandsTest {
             eventually(() -> assertThat(limit()).isEqualTo(5));
             Files.delete(output.resolve("policies.json"));
             eventually(() -> assertThat(limit()).isEqualTo(5));
+
+            Files.writeString(output.resolve("policies.json"), "my notes");
+            edit("limit: 20", "limit: 6");
+            eventually(() -> assertThat(log.toString(StandardCharsets.UTF_8)).contains("is kept; remove it"));
+            Files.delete(output.resolve("policies.json"));
+            eventually(() -> assertThat(limit()).isEqualTo(6));
         } finally {
             watcher.interrupt();
             watcher.join();
@@ -174,7 +180,7 @@ class OfflineCommandsTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofMinutes(2))
+        await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(assertion);
     }
