@@ -182,7 +182,10 @@ class SharedResponsesIT {
         slow("/full/slow", request -> request.response().end());
         // The client leaves, but the app still works on its request.
         try (Socket impatient = ApiWorld.send(world.sidecar.port(), "GET /full/slow HTTP/1.1\r\nHost: shop\r\n\r\n")) {
-            await().until(() -> impatient.isConnected() && running.get() == 1);
+            await().until(() -> running.get() == 1 || impatient.getInputStream().available() > 0);
+            assertThat(running)
+                    .withFailMessage("the sidecar answered without the app")
+                    .hasValue(1);
         }
         await().until(() -> world.management("/metrics").contains("redtier_sidecar_open_requests 0"));
 

@@ -22,6 +22,7 @@ public final class BodyRecorder implements ReadStream<Buffer> {
 
     private boolean paused;
     private boolean tooLarge;
+    private long declaredLength = -1;
 
     /**
      * @param onBody gets the body once, or null if it is too large or has failed; its memory is reserved until the returned
@@ -36,6 +37,16 @@ public final class BodyRecorder implements ReadStream<Buffer> {
         this.limit = limit;
         this.bodyMemoryBudget = bodyMemoryBudget;
         this.onBody = onBody;
+    }
+
+    /**
+     * Ends the recording before the last byte is passed on. A client that knows the length does not wait for the end of the
+     * stream, and its next request must not find this one still counted as a load.
+     *
+     * @param length of the body, or -1 if it is unknown
+     */
+    void expect(long length) {
+        declaredLength = length;
     }
 
     /** Records without a client. */
@@ -77,6 +88,9 @@ public final class BodyRecorder implements ReadStream<Buffer> {
         } else {
             unsentBytes += waiting;
             recorded.appendBuffer(part);
+            if (recorded.length() == declaredLength) {
+                end(recorded.getBytes());
+            }
         }
     }
 

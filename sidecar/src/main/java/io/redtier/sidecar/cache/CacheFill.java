@@ -181,6 +181,7 @@ final class CacheFill implements CacheInterceptor {
                     }
                     return end(Revalidation.response(status, headers, bytes, requestTime, cacheControl, pathVersion));
                 });
+        bodyRecorder.expect(body.length());
         if (CacheResponder.isGone(request)) {
             bodyRecorder.drain();
             return Future.succeededFuture();

@@ -88,6 +88,21 @@ class BodiesInMemoryTest {
     }
 
     @Test
+    void aBodyOfKnownLengthIsCompleteBeforeTheClientHasItsLastByte() {
+        BodyRecorder bodyRecorder = record(new BodyMemoryBudget(100));
+        bodyRecorder.expect(2L * PART.length());
+        List<Integer> bodiesAtEachPart = new ArrayList<>();
+        bodyRecorder.handler(part -> bodiesAtEachPart.add(recorded.size()));
+
+        source.handler.handle(PART);
+        source.handler.handle(PART);
+        source.endHandler.handle(null);
+
+        assertThat(bodiesAtEachPart).containsExactly(0, 1);
+        assertThat(recorded).hasSize(1).allSatisfy(body -> assertThat(body).hasSize(20));
+    }
+
+    @Test
     void aBodyIsReservedUntilItIsStored() {
         BodyMemoryBudget bodyMemoryBudget = new BodyMemoryBudget(100);
         record(bodyMemoryBudget);
