@@ -3,7 +3,8 @@
 --      what tells this Redis from others, whatever their addresses are
 -- ARGV 1 this instance, 2 milliseconds after which a silent one does not count, 3 its report; '' when it ends, 4 what KEYS[3]
 --      becomes if there is nothing. It lives for 30 days from the last call
--- Reply {number of live instances, what KEYS[3] holds}. Safe to repeat.
+-- Reply {number of live instances, what KEYS[3] holds, the requests for recordings, the time in microseconds}.
+--      Safe to repeat.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local function forget(from, to)
@@ -29,4 +30,5 @@ if KEYS[3] then
   id = redis.call('GET', KEYS[3]) or ARGV[4]
   redis.call('SET', KEYS[3], id, 'PX', '2592000000')
 end
-return {redis.call('ZCARD', KEYS[1]), id}
+return {redis.call('ZCARD', KEYS[1]), id, redis.call('HGET', KEYS[2], 'recordings') or '',
+  string.format('%.0f', time[1] * 1000000 + time[2])}

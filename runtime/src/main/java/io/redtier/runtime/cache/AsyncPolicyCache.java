@@ -174,8 +174,10 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         CompletableFuture<?> call = encoded == null
                 ? store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall())
                 : store.eval(operations.calls(), CacheStore.STORE, store.putCall(encoded.parts(), encoded.ttl()));
-        return changed(snapshot, "store a value", call, key)
-                .thenApply(done -> done && (encoded != null || value == null));
+        return changed(snapshot, "store a value", call, key).thenApply(done -> {
+            RecordedStores.written(snapshot, key, encoded);
+            return done && (encoded != null || value == null);
+        });
     }
 
     @Override

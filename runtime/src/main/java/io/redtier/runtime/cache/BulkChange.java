@@ -35,6 +35,7 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
                 toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
             done &= snapshot.change("store values", () -> store(keys, toStore), keys.toArray(String[]::new));
         }
+        toStore.forEach((key, encoded) -> RecordedStores.written(snapshot, key, encoded));
         return done && unstorable.stream().allMatch(key -> values.get(key) == null);
     }
 

@@ -13,6 +13,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
+import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param codec       writes and reads values
  * @param origin      runs and counts its loads
  * @param hotKeys     counts the keys that are read
+ * @param tap         records events for advice
  * @param generations the current generation of the cache
  * @param tagging     gives values their tags, and checks them
  * @param expiry      gives values their TTL; null if the caller sets none
@@ -54,6 +56,7 @@ record CacheSnapshot<T>(
         EntryCodec<T> codec,
         Origin origin,
         HotKeys hotKeys,
+        CacheTap tap,
         Generations generations,
         Tagging<T> tagging,
         CacheExpiry<? super T> expiry,
@@ -98,6 +101,7 @@ record CacheSnapshot<T>(
                 codec,
                 origin,
                 hotKeys,
+                tap,
                 generations,
                 viewTagging,
                 viewExpiry,
@@ -228,6 +232,7 @@ record CacheSnapshot<T>(
     /** As {@link #nearEntry}, counted. Every read begins with this. */
     Lookup<T> nearHit(String key) {
         hotKeys.read(key);
+        tap.read(key);
         NearCache.Entry<T> entry = nearEntry(key);
         if (entry == null) {
             return null;
@@ -300,8 +305,9 @@ record CacheSnapshot<T>(
         }
     }
 
-    /** In the whole process: other callers may read the same cache as another type. */
+    /** Ends every change of a key. Applies to the whole process: other callers may read the same cache as another type. */
     void invalidateNear(String key) {
+        tap.invalidated(key);
         if (near != null) {
             near.invalidate(key);
             near.others().accept(key);

@@ -121,6 +121,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 codec,
                 origin,
                 policies.reports().hotKeys(name),
+                policies.taps().cache(name),
                 generations,
                 new Tagging<>(tagLog, null),
                 null,

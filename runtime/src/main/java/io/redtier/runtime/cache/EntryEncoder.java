@@ -43,6 +43,13 @@ final class EntryEncoder {
     /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
     static <T> EncodedEntry<T> encodeLoaded(
             CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration atMost) {
+        EncodedEntry<T> encoded = tryEncode(cache, key, value, version, loadMillis, atMost);
+        RecordedStores.loaded(cache, key, encoded, loadMillis, atMost);
+        return encoded;
+    }
+
+    private static <T> EncodedEntry<T> tryEncode(
+            CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration atMost) {
         if (isUnwanted(cache, value)) {
             return null;
         }
@@ -114,7 +121,7 @@ final class EntryEncoder {
     }
 
     /** Returns the TTL that the caller gives a value; null if it gives none, and zero if it fails. */
-    private static <T> Duration ownTtl(CacheSnapshot<T> cache, String key, T value) {
+    static <T> Duration ownTtl(CacheSnapshot<T> cache, String key, T value) {
         try {
             return cache.expiry() == null
                     ? cache.codec().ttl(value)

@@ -71,6 +71,7 @@ public final class ExclusiveEntry {
             return true;
         } finally {
             snapshot.invalidateNear(key);
+            RecordedStores.written(snapshot, key, encoded);
         }
     }
 }

@@ -47,6 +47,7 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
             return null;
         }
         snapshot.hotKeys().read(key);
+        snapshot.tap().read(key);
         EntryMetadata metadata = head.metadata();
         if (HashFields.isAbsent(head.value())) {
             snapshot.meters().count(Event.NEGATIVE_HIT);

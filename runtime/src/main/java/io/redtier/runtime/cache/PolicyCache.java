@@ -213,6 +213,7 @@ public final class PolicyCache<T> implements Cache<T> {
                     }
                 },
                 key);
+        RecordedStores.written(snapshot, key, encoded);
         return done && (encoded != null || value == null);
     }
 

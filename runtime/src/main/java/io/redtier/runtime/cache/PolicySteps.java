@@ -16,6 +16,7 @@ import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.tag.EntryTags;
@@ -29,6 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class PolicySteps<T> implements CacheSteps<T> {
     private final String name;
     private final CacheMeters meters;
+    private final CacheTap tap;
     private final CacheSnapshots<T> snapshots;
 
     /**
@@ -49,6 +51,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             CacheWorkers workers,
             Time time) {
         this.name = name;
+        this.tap = policies.taps().cache(name);
         this.meters = new CacheMeters(name, registry, workers.notCached(), true);
         this.snapshots = new CacheSnapshots<>(name, new ValueCodec<>(json, type), policies, meters, workers, time);
     }
@@ -104,7 +107,16 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot != null) {
             snapshot.hotKeys().read(key);
+            // The key of a response is known only after the lookup, so the sidecar records that read through tap().
+            if (snapshot.policy().http() == null) {
+                snapshot.tap().read(key);
+            }
         }
+    }
+
+    /** Returns the receiver of the events that only the caller knows. */
+    public CacheTap tap() {
+        return tap;
     }
 
     @Override
@@ -285,9 +297,11 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
         KeyLength.check("cache", snapshot.name(), key);
         EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
-        return encoded != null
+        boolean done = encoded != null
                 && changed(
                         snapshot, "store a value", () -> snapshot.store(key).put(encoded.parts(), encoded.ttl()), key);
+        RecordedStores.written(snapshot, key, encoded);
+        return done;
     }
 
     @Override

@@ -81,7 +81,7 @@ final class TaggedFormat {
         return isStamped(head) && head[1] < 0;
     }
 
-    private static boolean isStamped(byte[] head) {
+    static boolean isStamped(byte[] head) {
         return EntryMetadata.isAtStartOf(head) || EntryMetadata.isAtStartOfLabeled(head);
     }
 
@@ -90,7 +90,7 @@ final class TaggedFormat {
     }
 
     /** Returns the index of the part that begins with the stamp, or -1. */
-    private static int headIndex(List<byte[]> parts) {
+    static int headIndex(List<byte[]> parts) {
         if (parts.size() == 1) {
             return 0;
         }

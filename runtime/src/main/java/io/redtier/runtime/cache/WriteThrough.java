@@ -81,6 +81,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
             return false;
         } finally {
             snapshot.invalidateNear(key);
+            RecordedStores.written(snapshot, key, encoded);
         }
     }
 

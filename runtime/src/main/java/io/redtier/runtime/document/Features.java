@@ -42,6 +42,9 @@ public final class Features {
     /** A cache bounds its concurrent loads. */
     public static final String LOAD_LIMIT = "loadLimit";
 
+    /** The instance can record traffic for {@code kubectl redtier advise}. */
+    public static final String RECORDING = "recording";
+
     /** The features that this version implements. */
     public static final Set<String> SUPPORTED = Set.of(
             TAGS,
@@ -54,7 +57,8 @@ public final class Features {
             IDENTITY_HEADERS,
             MAX_DEAD_LETTERS,
             PAUSED,
-            LOAD_LIMIT);
+            LOAD_LIMIT,
+            RECORDING);
 
     private Features() {}
 

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.policy.RejectedKeys;
+import io.redtier.runtime.recording.Taps;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -11,9 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DecisionMeters {
     private final MeterRegistry registry;
     private final RejectedKeys rejectedKeys;
+    private final Taps taps;
     private final Map<String, Map<String, Counter>> counters = new ConcurrentHashMap<>();
 
-    DecisionMeters(MeterRegistry registry, RejectedKeys rejectedKeys) {
+    DecisionMeters(MeterRegistry registry, RejectedKeys rejectedKeys, Taps taps) {
+        this.taps = taps;
         this.registry = registry;
         this.rejectedKeys = rejectedKeys;
     }
@@ -23,6 +26,7 @@ final class DecisionMeters {
         for (Decision.Limit limit : decision.limits()) {
             String result = limit.within() ? "allowed" : limit.isShadow() ? "shadow_rejected" : "rejected";
             counter(limit.name(), result).increment();
+            taps.decided(limit);
             if (!limit.within()) {
                 rejectedKeys.add(limit.name(), limit.subject());
             }

@@ -58,7 +58,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
             InMemoryDecisions memory) {
         this.policies = policies;
         this.prepared = new PreparedLimits(CalendarPeriods.clockOf(time));
-        this.meters = new DecisionMeters(meters, rejectedKeys);
+        this.meters = new DecisionMeters(meters, rejectedKeys, policies.taps());
         this.decider = new LimitDecider(policies, prepared, operations, meters, time, memory);
         this.tickets = new GatewayTickets(prepared, operations.calls());
         this.identities = identities;

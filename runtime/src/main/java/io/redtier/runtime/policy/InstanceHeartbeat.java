@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.Workload;
+import io.redtier.runtime.recording.Recordings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
@@ -39,14 +40,21 @@ final class InstanceHeartbeat {
         this.silence = Long.toString(silence.toMillis()).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** @param keyPrefix under which the workload may write; null: none */
-    void tell(Workload workload, String keyPrefix, InstanceReport report) {
+    /**
+     * Sends a report, and returns the recordings that the operator requests.
+     *
+     * @param keyPrefix under which the workload may write; null: none
+     */
+    Recordings.Requests tell(Workload workload, String keyPrefix, InstanceReport report) {
         String key = keyPrefix == null ? null : KeySchema.redisIdKey(keyPrefix, workload);
         List<?> reply = send(workload, key, report.write());
+        long repliedAt = System.nanoTime();
         instances = Math.toIntExact((Long) reply.get(0));
         idKey = key;
         id = ScriptValues.text(reply.get(1));
         redis.refreshZone(KeySchema.reportsKey(workload), new String(instance, StandardCharsets.US_ASCII));
+        return new Recordings.Requests(
+                ScriptValues.text(reply.get(2)), Long.parseLong(ScriptValues.text(reply.get(3))), repliedAt);
     }
 
     /** Removes this instance, so that the operator does not wait for it. */

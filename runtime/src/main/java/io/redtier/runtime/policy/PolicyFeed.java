@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
+import io.redtier.runtime.recording.Recordings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.thread.DaemonThreads;
 import io.redtier.runtime.thread.Sleep;
@@ -192,8 +193,9 @@ final class PolicyFeed implements AutoCloseable {
     private void tell() {
         synchronized (heartbeat) {
             if (!closed) {
-                heartbeat.tell(
+                Recordings.Requests requests = heartbeat.tell(
                         document().workload(), store.current().keyPrefix(cluster), store.report(redis.unfinished()));
+                store.recordings().update(cluster, redis, document(), requests);
             }
         }
     }

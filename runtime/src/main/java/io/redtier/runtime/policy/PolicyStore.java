@@ -8,6 +8,8 @@ import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
+import io.redtier.runtime.recording.Recordings;
+import io.redtier.runtime.recording.Taps;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
 import java.util.HashMap;
@@ -46,6 +48,8 @@ public final class PolicyStore implements AutoCloseable {
     private final String instance = UUID.randomUUID().toString();
 
     private final InstanceReports reports;
+    private final Taps taps;
+    private final Recordings recordings;
     private final SigningKey signingKey;
     private final Precedence precedence = new Precedence();
     private final PreviousLockLocations previousLockLocations = new PreviousLockLocations();
@@ -64,6 +68,8 @@ public final class PolicyStore implements AutoCloseable {
         this.settings = settings;
         this.meters = meters;
         this.reports = new InstanceReports(instanceName, counts);
+        this.taps = new Taps(counts::totalHits);
+        this.recordings = new Recordings(instance, instanceName, taps);
         this.signingKey = new SigningKey(settings.bindingDirectory());
         meters.gauge("redtier.document.generation", this, PolicyStore::generation);
     }
@@ -124,6 +130,15 @@ public final class PolicyStore implements AutoCloseable {
     /** Returns the source of this instance's reports. */
     public InstanceReports reports() {
         return reports;
+    }
+
+    /** Returns the receivers of the events that a recording needs. */
+    public Taps taps() {
+        return taps;
+    }
+
+    Recordings recordings() {
+        return recordings;
     }
 
     /** Sets the source of {@link InstanceReport#untrustedProxies}; it must not block. */
@@ -309,6 +324,7 @@ public final class PolicyStore implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
+        recordings.close();
         feeds.values().forEach(PolicyFeed::leave);
         feeds.values().forEach(PolicyFeed::close);
         active.connections().values().forEach(RedisConnection::close);

@@ -53,6 +53,19 @@ public final class RecentCounts {
         return hotKeys.computeIfAbsent(cache, name -> new HotKeys(nanoTime));
     }
 
+    /** Returns the hits of a cache since the instance started. */
+    long totalHits(String cache) {
+        return Math.round(
+                registry
+                        .find("redtier.cache.calls")
+                        .tag("cache", cache)
+                        .tag("result", HITS::contains)
+                        .counters()
+                        .stream()
+                        .mapToDouble(counter -> counter.count())
+                        .sum());
+    }
+
     /** By name. */
     synchronized Map<String, CacheCounts> caches() {
         Map<String, CacheCounts> caches = new TreeMap<>();

@@ -29,6 +29,17 @@ final class TagIndex {
         return tags.hashes().length == 0 || tags.position() >= floor;
     }
 
+    /** See {@link TagLog#fingerprint}. */
+    int fingerprint(EntryTags tags) {
+        long sum = 0;
+        for (long hash : tags.hashes()) {
+            long version = versions.getOrDefault(hash, 0L);
+            // A value that was invalidated during its load differs from the previous value and from the next.
+            sum += hash + (version > tags.position() ? ~version : version);
+        }
+        return Long.hashCode(sum);
+    }
+
     void add(long hash, long version) {
         versions.merge(hash, version, Math::max);
     }

@@ -67,6 +67,11 @@ public final class TagLog {
         return index.isCurrent(tags);
     }
 
+    /** Returns a number that differs between two loads of a value if its tags differ, or if a tag was invalidated in between. */
+    public int fingerprint(EntryTags tags) {
+        return index.fingerprint(tags);
+    }
+
     /** As {@link #isCurrent}, for a value that was just read from Redis. */
     public boolean accepts(String redisKey, EntryTags tags) {
         if (tags.position() > seen.get()) {

@@ -149,6 +149,7 @@ final class CacheFill implements CacheInterceptor {
 
     /** The response is not cacheable, so that the stored one is outdated. */
     private void notCacheable(String detail) {
+        cacheRequest.cacheRule().origin().tap().uncached(cacheMatch.key());
         end(CollapsedLoad.Result.notCacheable(detail), this::unshared);
         if (replaces) {
             cacheContext.runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch));

@@ -1,10 +1,14 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.recording.RecordedValue;
 import io.vertx.core.MultiMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.zip.CRC32C;
 
 /**
  * A stored response of the app. Immutable.
@@ -23,7 +27,7 @@ public record CachedResponse(
         ResponseCacheControl cacheControl,
         List<String> vary,
         String pathVersion)
-        implements ResponseCacheEntry {
+        implements ResponseCacheEntry, RecordedValue {
     /** Of one connection, RFC 9110 section 7.6.1, or of one answer. */
     private static final Set<String> NOT_STORED = caseless(
             "Connection",
@@ -93,6 +97,24 @@ public record CachedResponse(
     /** Whether the app can be asked if it has changed. */
     boolean hasValidator() {
         return header("ETag") != null || header("Last-Modified") != null;
+    }
+
+    /** Omits the headers, because they usually have a date or a request ID. */
+    @Override
+    public int contentChecksum() {
+        CRC32C checksum = new CRC32C();
+        checksum.update(body);
+        return 31 * (int) checksum.getValue() + status;
+    }
+
+    @Override
+    public int contentVersion() {
+        return Objects.hashCode(pathVersion);
+    }
+
+    @Override
+    public long maxTtlMillis(CacheEntry policy) {
+        return Freshness.lifetimeWithoutTtl(this, policy);
     }
 
     @Override

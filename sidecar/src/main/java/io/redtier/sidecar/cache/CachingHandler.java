@@ -66,6 +66,9 @@ final class CachingHandler {
         private int memoryPauses;
         private MissedRequest missed;
 
+        /** The key of the response that was looked up first; null before that. */
+        private String firstKey;
+
         CacheLookup(HttpServerRequest request, CacheRequest cacheRequest) {
             this.request = request;
             this.cacheRequest = cacheRequest;
@@ -82,6 +85,10 @@ final class CachingHandler {
         }
 
         private void found(CacheMatch cacheMatch) {
+            if (firstKey == null) {
+                firstKey = cacheMatch.key();
+                cacheRule.origin().tap().read(firstKey);
+            }
             cacheContext.bodyMemoryBudget().release(cacheMatch.reservedBytes());
             if (isGone() || cacheResponder.serve(request, cacheRequest, cacheMatch, this::noMemory)) {
                 return;
@@ -261,6 +268,7 @@ final class CachingHandler {
         }
 
         private void bypassUncacheable(String refusal) {
+            cacheRule.origin().tap().uncached(firstKey);
             cacheResponder.bypassUncacheable(request, cacheRequest, refusal);
         }
 

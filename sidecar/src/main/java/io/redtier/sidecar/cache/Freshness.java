@@ -15,8 +15,7 @@ final class Freshness {
 
     /** How long a response of this status is stored and used at most, ms; 0: not at all. */
     static long maxLifetime(int status, CacheEntry policy) {
-        boolean absent = status == 404 || status == 410;
-        Duration maxLifetime = absent ? policy.negativeTtl() : policy.ttl();
+        Duration maxLifetime = isAbsence(status) ? policy.negativeTtl() : policy.ttl();
         return maxLifetime == null ? 0 : maxLifetime.toMillis();
     }
 
@@ -25,6 +24,19 @@ final class Freshness {
         long maxLifetime = maxLifetime(response.status(), policy);
         long told = response.cacheControl().fresh();
         return told == ResponseCacheControl.UNSAID ? maxLifetime : Math.min(told, maxLifetime);
+    }
+
+    /** Returns how long a response would be fresh if the policy's ttl were unlimited, in ms. */
+    static long lifetimeWithoutTtl(CachedResponse response, CacheEntry policy) {
+        if (isAbsence(response.status())) {
+            return lifetime(response, policy);
+        }
+        long told = response.cacheControl().fresh();
+        return told == ResponseCacheControl.UNSAID ? Long.MAX_VALUE : told;
+    }
+
+    private static boolean isAbsence(int status) {
+        return status == 404 || status == 410;
     }
 
     static long age(CachedResponse response, long now) {
