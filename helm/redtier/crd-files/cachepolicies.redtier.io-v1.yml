@@ -1202,6 +1202,121 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              recording:
+                properties:
+                  caches:
+                    items:
+                      properties:
+                        changedReloads:
+                          type: integer
+                        comparedReloads:
+                          type: integer
+                        hitRatePercent:
+                          type: number
+                        maxStaleness:
+                          type: string
+                        name:
+                          type: string
+                        notes:
+                          items:
+                            type: string
+                          type: array
+                        predictions:
+                          items:
+                            properties:
+                              hitRatePercent:
+                                type: number
+                              loadsPerMinute:
+                                type: integer
+                              memoryBytes:
+                                type: integer
+                              ttl:
+                                type: string
+                              unknown:
+                                type: string
+                            type: object
+                          type: array
+                        reads:
+                          type: integer
+                        samplePercent:
+                          type: number
+                        ttl:
+                          type: string
+                      type: object
+                    type: array
+                  changes:
+                    items:
+                      properties:
+                        field:
+                          type: string
+                        reason:
+                          type: string
+                        value:
+                          type: string
+                      type: object
+                    type: array
+                  completionTime:
+                    type: string
+                  endTime:
+                    type: string
+                  error:
+                    type: string
+                  instances:
+                    type: integer
+                  limits:
+                    items:
+                      properties:
+                        limit:
+                          type: integer
+                        lowest:
+                          properties:
+                            burst:
+                              type: integer
+                            limit:
+                              type: integer
+                            rejectedRequests:
+                              type: integer
+                            rejectedSubjects:
+                              type: integer
+                          type: object
+                        name:
+                          type: string
+                        notes:
+                          items:
+                            type: string
+                          type: array
+                        predictions:
+                          items:
+                            properties:
+                              burst:
+                                type: integer
+                              limit:
+                                type: integer
+                              rejectedRequests:
+                                type: integer
+                              rejectedSubjects:
+                                type: integer
+                            type: object
+                          type: array
+                        requests:
+                          type: integer
+                        samplePercent:
+                          type: number
+                        subjects:
+                          type: integer
+                        window:
+                          type: string
+                      type: object
+                    type: array
+                  notes:
+                    items:
+                      type: string
+                    type: array
+                  request:
+                    type: string
+                  startTime:
+                    type: string
+                type: object
               revision:
                 type: string
               subjectUsage:
@@ -2919,6 +3034,193 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              recording:
+                description: The advice on TTLs or rates, while the annotation redtier.io/record
+                  requests it.
+                properties:
+                  caches:
+                    description: The predictions for each cache.
+                    items:
+                      properties:
+                        changedReloads:
+                          description: Number of those reloads that found a changed
+                            value, which indicates a missing invalidation.
+                          type: integer
+                        comparedReloads:
+                          description: Number of recorded reloads of a key that was
+                            not invalidated since its previous load. Absent if invalidations
+                            may be missing from the recording.
+                          type: integer
+                        hitRatePercent:
+                          description: The measured hit rate, in percent.
+                          type: number
+                        maxStaleness:
+                          description: The longest time for which readers may have
+                            seen such an old value.
+                          type: string
+                        name:
+                          description: Name of the cache.
+                          type: string
+                        notes:
+                          description: What the report does not know about this cache.
+                          items:
+                            type: string
+                          type: array
+                        predictions:
+                          description: One entry for each TTL from an eighth to eight
+                            times the current TTL.
+                          items:
+                            properties:
+                              hitRatePercent:
+                                description: The predicted hit rate, in percent.
+                                type: number
+                              loadsPerMinute:
+                                description: The predicted loads per minute, across
+                                  all instances.
+                                type: integer
+                              memoryBytes:
+                                description: The predicted average memory in Redis,
+                                  in bytes.
+                                type: integer
+                              ttl:
+                                description: The TTL.
+                                type: string
+                              unknown:
+                                description: Why there is no prediction for this TTL.
+                                type: string
+                            type: object
+                          type: array
+                        reads:
+                          description: Exact number of reads during the recording.
+                          type: integer
+                        samplePercent:
+                          description: Percentage of the keys that were recorded.
+                          type: number
+                        ttl:
+                          description: The current TTL.
+                          type: string
+                      type: object
+                    type: array
+                  changes:
+                    description: The recommended changes of the spec. The operator
+                      never applies them.
+                    items:
+                      properties:
+                        field:
+                          description: Path of the field, such as spec.caches.products.ttl.
+                          type: string
+                        reason:
+                          description: The predicted effect. Absent for a field that
+                            only follows another change.
+                          type: string
+                        value:
+                          description: The recommended value.
+                          type: string
+                      type: object
+                    type: array
+                  completionTime:
+                    description: Time at which the report was made, or the request
+                      failed (RFC 3339). The report is removed after a day.
+                    type: string
+                  endTime:
+                    description: Time at which the instances stop recording (RFC 3339).
+                    type: string
+                  error:
+                    description: Why there is no report.
+                    type: string
+                  instances:
+                    description: Number of instances whose events the report is based
+                      on.
+                    type: integer
+                  limits:
+                    description: The predictions for each limit.
+                    items:
+                      properties:
+                        limit:
+                          description: The current rate.limit.
+                          type: integer
+                        lowest:
+                          description: The lowest rate that rejects no request of
+                            99.9% of the subjects.
+                          properties:
+                            burst:
+                              description: The rate.burst, in proportion to the limit.
+                                Absent if the policy sets no burst.
+                              type: integer
+                            limit:
+                              description: The rate.limit.
+                              type: integer
+                            rejectedRequests:
+                              description: Number of requests that would have been
+                                rejected.
+                              type: integer
+                            rejectedSubjects:
+                              description: Number of subjects with at least one rejected
+                                request.
+                              type: integer
+                          type: object
+                        name:
+                          description: Name of the limit.
+                          type: string
+                        notes:
+                          description: What the report does not know about this limit.
+                          items:
+                            type: string
+                          type: array
+                        predictions:
+                          description: One entry for each rate from an eighth to eight
+                            times the current rate.
+                          items:
+                            properties:
+                              burst:
+                                description: The rate.burst, in proportion to the
+                                  limit. Absent if the policy sets no burst.
+                                type: integer
+                              limit:
+                                description: The rate.limit.
+                                type: integer
+                              rejectedRequests:
+                                description: Number of requests that would have been
+                                  rejected.
+                                type: integer
+                              rejectedSubjects:
+                                description: Number of subjects with at least one
+                                  rejected request.
+                                type: integer
+                            type: object
+                          type: array
+                        requests:
+                          description: Exact number of requests at the default rate
+                            during the recording.
+                          type: integer
+                        samplePercent:
+                          description: Percentage of the subjects that were recorded
+                            in addition to the busiest subjects.
+                          type: number
+                        subjects:
+                          description: Estimated number of subjects that sent these
+                            requests.
+                          type: integer
+                        window:
+                          description: The rate.window, which is the same for all
+                            predictions.
+                          type: string
+                      type: object
+                    type: array
+                  notes:
+                    description: What the report as a whole does not know.
+                    items:
+                      type: string
+                    type: array
+                  request:
+                    description: The value of the annotation redtier.io/record that
+                      this entry answers.
+                    type: string
+                  startTime:
+                    description: Time at which the instances start to record (RFC
+                      3339).
+                    type: string
+                type: object
               revision:
                 description: Revision of the first policy document that contains the
                   current version of this policy. If the policy selects several workloads,

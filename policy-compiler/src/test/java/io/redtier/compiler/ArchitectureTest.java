@@ -23,6 +23,7 @@ class ArchitectureTest {
                     "java..",
                     "io.redtier.compiler..",
                     "io.redtier.runtime.document",
+                    "io.redtier.runtime.recording.format",
                     "io.redtier.crds..",
                     "io.fabric8.kubernetes.api.model..",
                     "io.fabric8.kubernetes.client", // CustomResource, the base of our kinds

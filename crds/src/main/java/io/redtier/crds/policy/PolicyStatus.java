@@ -67,6 +67,9 @@ public class PolicyStatus {
             "The usage of one subject, while the annotation redtier.io/quota on a RateLimitPolicy requests it.")
     private SubjectUsageStatus subjectUsage;
 
+    @JsonPropertyDescription("The advice on TTLs or rates, while the annotation redtier.io/record requests it.")
+    private RecordingStatus recording;
+
     @JsonPropertyDescription(
             "Conditions: Accepted and Enforced. Also present while they apply: NotIntercepted (requests bypass the "
                     + "sidecar that the workload's pods request), ResponsesNotCached (sidecars do not cache responses to "

@@ -97,10 +97,17 @@ public record Policy(
      * @param emptyRequest whose caches a person wants to be empty
      * @param request the annotation of a RateLimitPolicy's {@link QuotaRequest} or a CachePolicy's {@link #QUEUE_ANNOTATION}, or an
      *     empty string
+     * @param recording the annotation {@link #RECORD_ANNOTATION}, or an empty string
      */
     public record Options(
-            boolean topKeys, String keyPrefix, boolean suspended, EmptyRequest emptyRequest, String request) {
+            boolean topKeys,
+            String keyPrefix,
+            boolean suspended,
+            EmptyRequest emptyRequest,
+            String request,
+            String recording) {
         public static final String QUEUE_ANNOTATION = "redtier.io/queue";
+        public static final String RECORD_ANNOTATION = "redtier.io/record";
     }
 
     /**

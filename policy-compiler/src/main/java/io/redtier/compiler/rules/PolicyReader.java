@@ -86,7 +86,8 @@ public final class PolicyReader {
                 List.of(new ClusterUse("spec.clusterRef", cluster(id, content, content), Purpose.DEFAULT)),
                 PolicyPart.EMPTY,
                 new Policy.Validation(Accepted.QUOTA_EXCEEDED, List.of(why), List.of()),
-                new Policy.Options(content.path("reportTopKeys").asBoolean(true), null, false, EmptyRequest.NONE, ""));
+                new Policy.Options(
+                        content.path("reportTopKeys").asBoolean(true), null, false, EmptyRequest.NONE, "", ""));
     }
 
     private static Policy.Metadata metadata(ObjectMeta metadata) {
@@ -128,7 +129,8 @@ public final class PolicyReader {
                         keyPrefix,
                         PolicyFragment.isSuspended(spec),
                         emptyRequest(kind, metadata),
-                        request(kind, metadata)));
+                        request(kind, metadata),
+                        annotation(metadata, Policy.Options.RECORD_ANNOTATION)));
     }
 
     private static List<String> doubts(JsonNode spec, PolicyPart part) {
@@ -144,7 +146,11 @@ public final class PolicyReader {
     }
 
     private static String request(PolicyKind kind, ObjectMeta metadata) {
-        String annotation = kind == PolicyKind.CACHE ? Policy.Options.QUEUE_ANNOTATION : QuotaRequest.ANNOTATION;
+        return annotation(
+                metadata, kind == PolicyKind.CACHE ? Policy.Options.QUEUE_ANNOTATION : QuotaRequest.ANNOTATION);
+    }
+
+    private static String annotation(ObjectMeta metadata, String annotation) {
         return metadata.getAnnotations() == null
                 ? ""
                 : metadata.getAnnotations().getOrDefault(annotation, "");

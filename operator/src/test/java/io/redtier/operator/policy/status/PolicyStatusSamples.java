@@ -49,7 +49,7 @@ public final class PolicyStatusSamples {
             List.of(new ClusterUse("spec.clusterRef", CLUSTER, Purpose.DEFAULT)),
             PolicyPart.EMPTY,
             new Policy.Validation(Accepted.ACCEPTED, List.of(), List.of()),
-            new Policy.Options(true, "catalog:", false, EmptyRequest.NONE, ""));
+            new Policy.Options(true, "catalog:", false, EmptyRequest.NONE, "", ""));
     static final String REVISION = document(CATALOG).revision();
     static final Acceptance ACCEPTED = Acceptance.accepted(List.of());
     static final Acceptance CONFLICTED = Acceptance.rejected(Accepted.CONFLICTED, "spec.caches.x: taken");

@@ -110,7 +110,7 @@ public class RecentActivityTest {
                 List.of(),
                 PolicyPart.EMPTY,
                 new Policy.Validation(Accepted.ACCEPTED, List.of(), List.of()),
-                new Policy.Options(topKeys, null, false, EmptyRequest.NONE, ""));
+                new Policy.Options(topKeys, null, false, EmptyRequest.NONE, "", ""));
     }
 
     private static PolicyStatus show(Policy policy, PolicyStatus before, Instant now, InstanceReport... reports) {

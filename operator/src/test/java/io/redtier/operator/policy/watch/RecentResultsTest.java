@@ -125,6 +125,6 @@ class RecentResultsTest {
                 POLICY.uses(),
                 POLICY.part(),
                 new Policy.Validation(POLICY.validation().refusal(), List.of(), List.of()),
-                new Policy.Options(true, name + ":", false, POLICY.options().emptyRequest(), ""));
+                new Policy.Options(true, name + ":", false, POLICY.options().emptyRequest(), "", ""));
     }
 }
