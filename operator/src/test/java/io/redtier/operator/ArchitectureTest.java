@@ -67,7 +67,8 @@ class ArchitectureTest {
     static final ArchRule THE_RUNTIME_GIVES_ITS_DOCUMENT_MODEL_AND_PROTOCOLS_ONLY = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io\\.redtier\\.runtime\\.(?!document\\.|protocol\\.|tls\\.|limit\\.SubjectUsage).*");
+            .haveNameMatching(
+                    "io\\.redtier\\.runtime\\.(?!document\\.|protocol\\.|tls\\.|recording\\.format\\.|limit\\.SubjectUsage).*");
 
     @ArchTest
     static final ArchRule REDISCLUSTERS_KNOW_NO_POLICIES = noClasses()

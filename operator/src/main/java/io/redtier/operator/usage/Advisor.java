@@ -94,7 +94,10 @@ public final class Advisor {
         boolean compressible = storage.format() == CacheEntry.Storage.Format.Json
                 && storage.compressAbove() == null
                 && amount.bytes() >= WORTH_COMPRESSING * amount.keys();
-        return shorten + (compressible ? ", or set " + field + ".storage.compressAbove to 1Ki." : ".");
+        return shorten + (compressible ? ", or set " + field + ".storage.compressAbove to 1Ki." : ".")
+                + " To compare TTLs before Redis evicts, run kubectl redtier advise "
+                + cache.owner().policy().name() + " -n "
+                + cache.owner().policy().namespace() + ".";
     }
 
     private static UsageAdvice advice(String finding, String action) {

@@ -31,6 +31,7 @@ import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.queues.QueueMonitor;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
+import io.redtier.operator.policy.recording.PolicyRecordings;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
 import io.redtier.operator.policy.status.PolicyReporter;
@@ -169,7 +170,11 @@ public final class PolicyWorld implements AutoCloseable {
                                 .operator()),
                 reporter,
                 emptying,
-                new RedisQueries(new QuotaRequests(watch, kubernetes, documents, clock), queues, reporter),
+                new RedisQueries(
+                        new QuotaRequests(watch, kubernetes, documents, clock),
+                        queues,
+                        new PolicyRecordings(watch, kubernetes, documents, clock),
+                        reporter),
                 suspended,
                 new PolicyUsage(watch, usage),
                 clock);

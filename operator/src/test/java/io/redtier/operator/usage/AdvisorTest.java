@@ -45,8 +45,10 @@ class AdvisorTest {
         assertThat(advice)
                 .extracting(one -> one.getFinding() + " " + one.getAction())
                 .containsExactly(
-                        "Cache reports holds 20% of the data and reports no hits. Shorten spec.caches.reports.ttl from 1h to 30m, or set spec.caches.reports.storage.compressAbove to 1Ki.",
-                        "Cache banners holds 30% of the data and serves 3% of the cache hits. Shorten spec.caches.banners.ttl from 1h to 30m.");
+                        "Cache reports holds 20% of the data and reports no hits. Shorten spec.caches.reports.ttl from 1h to 30m, or set spec.caches.reports.storage.compressAbove to 1Ki."
+                                + " To compare TTLs before Redis evicts, run kubectl redtier advise catalog -n shop.",
+                        "Cache banners holds 30% of the data and serves 3% of the cache hits. Shorten spec.caches.banners.ttl from 1h to 30m."
+                                + " To compare TTLs before Redis evicts, run kubectl redtier advise web -n ads.");
         assertThat(PolicyUsageStatuses.of(ADS, "a/b", full.withAdvice(advice), true, null)
                         .orElseThrow()
                         .getAdvice())

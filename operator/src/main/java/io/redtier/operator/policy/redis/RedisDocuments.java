@@ -13,6 +13,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.TagCalls;
 import io.redtier.runtime.limit.SubjectUsage;
 import io.redtier.runtime.protocol.ClusterNode;
+import io.redtier.runtime.protocol.InfoReply;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -228,6 +230,23 @@ public class RedisDocuments {
             }
         }
         return replies;
+    }
+
+    /** Returns how many keys all primaries have evicted since they started; empty if Redis does not allow the question. */
+    public OptionalLong evictedKeys(ClusterEndpoint endpoint) {
+        long evicted = 0;
+        for (String primary : endpoint.primaries()) {
+            try (Jedis redis = open(endpoint, node(endpoint, primary))) {
+                InfoReply info = InfoReply.parse(redis.info("stats"));
+                if (!info.fields().containsKey("evicted_keys")) {
+                    return OptionalLong.empty();
+                }
+                evicted += info.number("evicted_keys");
+            } catch (JedisDataException e) {
+                return OptionalLong.empty();
+            }
+        }
+        return OptionalLong.of(evicted);
     }
 
     /** Removes a document; nothing happens if there is none. */
