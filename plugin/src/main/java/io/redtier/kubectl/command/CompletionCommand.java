@@ -91,8 +91,10 @@ final class CompletionCommand implements Callable<Integer> {
 
     /** Names of what the command is about, for its first parameter. */
     private List<String> names(String begun) {
-        Kind kind = NAMED.get(words.get(0));
-        if (kind == null
+        List<Kind> kinds = words.get(0).equals("advise")
+                ? List.of(Kind.CachePolicy, Kind.RateLimitPolicy)
+                : Stream.ofNullable(NAMED.get(words.get(0))).toList();
+        if (kinds.isEmpty()
                 || words.size() < 2
                 || begun.startsWith("-")
                 || isGiven()
@@ -106,11 +108,11 @@ final class CompletionCommand implements Callable<Integer> {
                 false,
                 PATIENCE);
         try {
-            return new Kubectl(target)
-                    .list(kind.resource()).stream()
-                            .map(Kubectl::name)
-                            .filter(name -> name.startsWith(begun))
-                            .toList();
+            return kinds.stream()
+                    .flatMap(kind -> new Kubectl(target).list(kind.resource()).stream())
+                    .map(Kubectl::name)
+                    .filter(name -> name.startsWith(begun))
+                    .toList();
         } catch (PluginFailure e) {
             return List.of();
         }

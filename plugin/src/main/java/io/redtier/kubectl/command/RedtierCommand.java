@@ -22,6 +22,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             CheckCommand.class,
             RenderCommand.class,
             TopCommand.class,
+            AdviseCommand.class,
             SlowlogCommand.class,
             FailoverCommand.class,
             PromoteCommand.class,

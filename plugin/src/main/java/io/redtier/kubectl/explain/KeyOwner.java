@@ -8,6 +8,7 @@ import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.document.Workload;
+import io.redtier.runtime.recording.format.RecordingRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,9 @@ public record KeyOwner(String what, String subject, String policy, String redisC
             if (key.equals(KeySchema.tagLogKey(prefix))) {
                 return owner("log of invalidated tags", null, cache.policy(), cache.cluster());
             }
+            if (key.equals(RecordingRequest.keyOfCaches(prefix))) {
+                return owner("recording for kubectl redtier advise", null, cache.policy(), cache.cluster());
+            }
             if (key.equals(KeySchema.warmUpKey(prefix, name))) {
                 return owner("warm-up marker of cache " + name, null, cache.policy(), cache.cluster());
             }
@@ -104,6 +108,9 @@ public record KeyOwner(String what, String subject, String policy, String redisC
 
         private Optional<KeyOwner> limit(Map.Entry<String, LimitEntry> entry) {
             LimitEntry limit = entry.getValue();
+            if (key.endsWith("@recording") && key.equals(RecordingRequest.keyOfLimits(limit.policy()))) {
+                return owner("recording for kubectl redtier advise", null, limit.policy(), limit.cluster());
+            }
             return within(limit.keyPrefix() + "{}")
                     .flatMap(rest -> owner(
                             "counter of limit " + entry.getKey(), rest.subject(), limit.policy(), limit.cluster()));

@@ -103,7 +103,8 @@ public final class TopText {
         return count == null ? UNKNOWN : count.toString();
     }
 
-    private static String size(Long bytes) {
+    /** Formats a number of bytes, which may be null, with a binary unit. */
+    public static String size(Long bytes) {
         if (bytes == null || bytes < 1024) {
             return count(bytes);
         }

@@ -1,0 +1,207 @@
+package io.redtier.kubectl.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.compiler.advice.RecordAnnotation;
+import io.redtier.compiler.rules.Policy;
+import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.crds.policy.RecordingStatus;
+import io.redtier.kubectl.advice.AdviceText;
+import io.redtier.kubectl.kube.ExitCode;
+import io.redtier.kubectl.kube.Kind;
+import io.redtier.kubectl.kube.Kubectl;
+import io.redtier.kubectl.kube.Names;
+import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.status.StatusReader;
+import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.thread.Sleep;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Requests a recording, follows it, and prints its report. The request and the report stay in the policy. */
+@Command(
+        name = "advise",
+        description = "Records a sample of a policy's traffic, and predicts what other TTLs or rates would do. Applies"
+                + " nothing. Run it again without --for to resume, or to show the last report.")
+final class AdviseCommand extends ClusterCommand {
+    private static final String ANNOTATION = Policy.Options.RECORD_ANNOTATION;
+    private static final Duration DEFAULT_DURATION = Duration.ofMinutes(10);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
+
+    @Parameters(
+            paramLabel = "POLICY",
+            description = "Name of a CachePolicy or RateLimitPolicy. If both exist, use cpol/NAME or rlim/NAME.")
+    private String argument;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            converter = TargetOptions.Time.class,
+            description = "How long to record, from 10s to 24h. A TTL needs three times its length. Default: 10m.")
+    private Duration duration;
+
+    @Option(names = "--cancel", description = "Stop the recording, and remove its report.")
+    private boolean cancel;
+
+    @Mixin
+    private Patience patience;
+
+    @Mixin
+    private OutputFormat output;
+
+    /** A policy as it was last read. */
+    private record Found(Kind kind, JsonNode object) {
+        String name() {
+            return Kubectl.name(object);
+        }
+
+        String request() {
+            return object.at("/metadata/annotations").path(ANNOTATION).asText();
+        }
+
+        /** Returns the operator's answer to the current request. */
+        Optional<RecordingStatus> answer() {
+            return Optional.ofNullable(
+                            StatusReader.read(object, PolicyStatus.class).getRecording())
+                    .filter(status -> request().equals(status.getRequest()));
+        }
+    }
+
+    @Override
+    int run(Kubectl kubectl, Terminal terminal) {
+        if (duration != null && (cancel || duration.compareTo(RecordAnnotation.MIN_DURATION) < 0)) {
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    cancel ? "--cancel takes no --for; omit one of them" : "--for is too short; use 10s or more");
+        }
+        Found policy = find(kubectl);
+        if (cancel) {
+            kubectl.run(List.of("annotate", policy.kind().resource(), policy.name(), ANNOTATION + "-"));
+            terminal.out().println(policy.request().isEmpty() ? "there is no recording" : "removed the recording");
+            return ExitCode.OK;
+        }
+        String request = resumable(policy) ? policy.request() : start(kubectl, terminal, policy);
+        RecordingStatus status = await(kubectl, terminal, policy, request, any -> true);
+        if (status.getCompletionTime() == null) {
+            terminal.say("recording until " + status.getEndTime()
+                    + "; if you interrupt this command, run it again to resume");
+            follow(kubectl, terminal, policy, request, status);
+            status = await(kubectl, terminal, policy, request, answer -> answer.getCompletionTime() != null);
+        }
+        if (status.getError() != null) {
+            throw new PluginFailure(ExitCode.NOT_WELL, status.getError());
+        }
+        RecordingStatus report = status;
+        String title = policy.kind() + " " + Kubectl.namespace(policy.object()) + "/" + policy.name();
+        output.print(terminal, report, () -> AdviceText.lines(title, report));
+        return ExitCode.OK;
+    }
+
+    private Found find(Kubectl kubectl) {
+        int slash = argument.indexOf('/');
+        String name = argument.substring(slash + 1);
+        List<Found> all = kinds(slash < 0 ? "" : argument.substring(0, slash))
+                .flatMap(kind -> kubectl.list(kind.resource()).stream().map(object -> new Found(kind, object)))
+                .toList();
+        List<Found> named = all.stream().filter(one -> one.name().equals(name)).toList();
+        if (named.isEmpty()) {
+            throw Names.unknown(
+                    "policy '" + name + "' in namespace " + kubectl.namespace(),
+                    name,
+                    all.stream().map(Found::name).toList());
+        }
+        if (named.size() > 1) {
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "a CachePolicy and a RateLimitPolicy are named " + name + "; use cpol/" + name + " or rlim/"
+                            + name);
+        }
+        return named.get(0);
+    }
+
+    private static Stream<Kind> kinds(String prefix) {
+        return switch (prefix) {
+            case "" -> Stream.of(Kind.CachePolicy, Kind.RateLimitPolicy);
+            case "cpol", "cachepolicy" -> Stream.of(Kind.CachePolicy);
+            case "rlim", "ratelimitpolicy" -> Stream.of(Kind.RateLimitPolicy);
+            default ->
+                throw new PluginFailure(
+                        ExitCode.USAGE, "'" + prefix + "' is not a kind of policy; use cpol/NAME or rlim/NAME");
+        };
+    }
+
+    /** Returns whether the policy has the recording that the user means. A running recording is never replaced. */
+    private boolean resumable(Found policy) {
+        Optional<Duration> requested = RecordAnnotation.duration(policy.request());
+        Optional<RecordingStatus> answer = policy.answer();
+        if (requested.isEmpty() || answer.map(RecordingStatus::getError).isPresent()) {
+            return false;
+        }
+        if (answer.map(RecordingStatus::getCompletionTime).isPresent()) {
+            return duration == null;
+        }
+        if (duration != null && !duration.equals(requested.get())) {
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "a recording of " + Durations.format(requested.get())
+                            + " is in progress; omit --for to follow it, or" + " stop it with --cancel");
+        }
+        return true;
+    }
+
+    private String start(Kubectl kubectl, Terminal terminal, Found policy) {
+        if (policy.kind() == Kind.RateLimitPolicy
+                && !policy.object().at("/spec/mode").asText().equals("Shadow")) {
+            terminal.say("note: rejected clients retry, which distorts a recording; consider spec.mode: Shadow");
+        }
+        String request = RecordAnnotation.write(duration == null ? DEFAULT_DURATION : duration, Instant.now());
+        kubectl.annotate(policy.kind(), policy.name(), ANNOTATION, request);
+        return request;
+    }
+
+    /** Reports the progress until the recording ends, by the local clock. */
+    private static void follow(
+            Kubectl kubectl, Terminal terminal, Found policy, String request, RecordingStatus status) {
+        Instant end = Instant.parse(status.getEndTime());
+        long total = Duration.between(Instant.parse(status.getStartTime()), end).toMillis();
+        long left = Duration.between(Instant.now(), end).toMillis();
+        while (left > 0
+                && answer(kubectl, policy, request)
+                        .map(RecordingStatus::getCompletionTime)
+                        .isEmpty()) {
+            terminal.say(Math.max(0, 100 * (total - left) / total) + "% recorded, "
+                    + Durations.format(Duration.ofSeconds((left + 999) / 1_000)) + " left");
+            if (!Sleep.forMillis(Math.min(left, Math.max(PROGRESS_INTERVAL.toMillis(), total / 100)))) {
+                throw new PluginFailure(ExitCode.TIMED_OUT, "interrupted; run the command again to resume");
+            }
+            left = Duration.between(Instant.now(), end).toMillis();
+        }
+        terminal.say("waiting for the report");
+    }
+
+    private RecordingStatus await(
+            Kubectl kubectl, Terminal terminal, Found policy, String request, Predicate<RecordingStatus> done) {
+        return patience.await(
+                () -> answer(kubectl, policy, request).filter(done),
+                "the operator has not answered yet; it needs version 1.1.0 with its CRDs, and a reachable Redis. To resume,"
+                        + " run the command again without --for",
+                () -> new OperatorCheck(kubectl, terminal).outdated());
+    }
+
+    private static Optional<RecordingStatus> answer(Kubectl kubectl, Found policy, String request) {
+        Found current = new Found(policy.kind(), kubectl.get(policy.kind(), policy.name()));
+        if (!current.request().equals(request)) {
+            throw new PluginFailure(
+                    ExitCode.FAILED,
+                    "the recording was cancelled, or another request replaced the annotation " + ANNOTATION);
+        }
+        return current.answer();
+    }
+}
