@@ -23,8 +23,8 @@ final class Recommendations {
     private Recommendations() {}
 
     /**
-     * Recommends the shortest TTL that costs at most one point of the hit rate and a tenth more loads. If that is the current TTL,
-     * recommends the shortest one that halves the loads, unless an invalidation may be missing.
+     * Recommends the shortest TTL that halves the loads and gains more than one point of the hit rate, unless an invalidation may be
+     * missing. Otherwise recommends the shortest TTL that costs at most one point and a tenth more loads.
      */
     static List<RecommendedChange> of(CacheAdvice advice, CacheEntry cache) {
         TtlPrediction current = TtlAdvisor.confirmed(advice);
@@ -36,12 +36,14 @@ final class Recommendations {
                 .toList();
         int index = known.indexOf(current);
         boolean mayLengthen = advice.getChangedReloads() == 0 && advice.getComparedReloads() >= MIN_COMPARED_RELOADS;
-        Optional<TtlPrediction> better = known.subList(0, index).stream()
-                .filter(shorter -> shorter.getHitRatePercent() >= current.getHitRatePercent() - 1
-                        && shorter.getLoadsPerMinute() <= (1 + TOLERANCE) * current.getLoadsPerMinute())
+        Optional<TtlPrediction> better = known.subList(index + 1, known.size()).stream()
+                .filter(longer -> mayLengthen
+                        && longer.getHitRatePercent() > current.getHitRatePercent() + 1
+                        && 2 * longer.getLoadsPerMinute() <= current.getLoadsPerMinute())
                 .findFirst()
-                .or(() -> known.subList(index + 1, known.size()).stream()
-                        .filter(longer -> mayLengthen && 2 * longer.getLoadsPerMinute() <= current.getLoadsPerMinute())
+                .or(() -> known.subList(0, index).stream()
+                        .filter(shorter -> shorter.getHitRatePercent() >= current.getHitRatePercent() - 1
+                                && shorter.getLoadsPerMinute() <= (1 + TOLERANCE) * current.getLoadsPerMinute())
                         .findFirst());
         return better.map(chosen -> changes(advice.getName(), cache, current, chosen))
                 .orElse(List.of());
