@@ -94,13 +94,19 @@ public final class Contest {
 
     /** As {@link #ratio(String, String)}, of another figure. */
     public double ratio(String ours, String theirs, ToDoubleFunction<Outcome> figure) {
+        return medianOf(ratios(ours, theirs, figure));
+    }
+
+    /** Returns the ratio of each round, in ascending order. */
+    public double[] ratios(String ours, String theirs, ToDoubleFunction<Outcome> figure) {
         List<Outcome> one = outcomes.get(ours);
         List<Outcome> other = outcomes.get(theirs);
         double[] ratios = new double[one.size()];
         for (int i = 0; i < ratios.length; i++) {
             ratios[i] = figure.applyAsDouble(one.get(i)) / figure.applyAsDouble(other.get(i));
         }
-        return medianOf(ratios);
+        Arrays.sort(ratios);
+        return ratios;
     }
 
     /** The one in the middle, in no order before. */

@@ -64,6 +64,11 @@ public final class CacheContests {
                 new TracedHits(redis, effort, report).run(threads);
             }
         }
+        for (int threads : new int[] {1, 16}) {
+            if (("recording-" + threads).contains(part)) {
+                new RecordedCalls(redis, effort, report).run(threads);
+            }
+        }
         if ("bulk".contains(part)) {
             bulk();
         }
