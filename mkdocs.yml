@@ -46,6 +46,7 @@ nav:
       - sidecar.md
       - local-api.md
       - origin.md
+      - advice.md
       - queue-operations.md
       - external-redis.md
       - patterns.md
