@@ -8,21 +8,21 @@ imagePullSecrets: []
 
 # Two versions of the shop can run side by side. Each version is a colour that receives a share of the requests.
 #   canary:      --set colours.green.enabled=true,colours.green.tag=0.2.0,colours.green.weight=10,colours.blue.weight=90
-#   blue/green:  enable green with weight 0; then --set colours.green.weight=100,colours.blue.weight=0,retire=blue
+#   blue/green:  enable green with weight 0; when its pods are ready, --set colours.green.weight=100,colours.blue.weight=0,retire=blue
 # helm rollback switches back as long as the old colour is still running.
 colours:
   blue:
     enabled: true
     # Default: the appVersion of the chart.
     tag: ""
-    # Percentage of the gateway's requests that this colour receives.
+    # Percentage of the gateway's requests that this colour receives. With 0, it receives none through the Service either.
     weight: 100
   green:
     enabled: false
     tag: ""
     weight: 0
 # The colour that no longer receives requests. It keeps running for retireAfterSeconds to allow a rollback, and is then
-# deleted. Set its `enabled` to false in the next upgrade.
+# deleted, except under Argo CD. In the next upgrade, set its `enabled` to false and `retire` to "".
 retire: ""
 retireAfterSeconds: 300
 
@@ -60,10 +60,20 @@ autoscaling:
   # the mailers.
   maxReplicas: 10
   cpuPercent: 70
-  memoryPercent: 80
-  # Requires a custom metrics adapter such as prometheus-adapter. If the cluster does not serve the API
-  # custom.metrics.k8s.io, the chart omits this metric, because an unavailable metric would prevent every scale-in.
+  # 0 does not scale on memory. A JVM keeps its memory when the load falls, so a target that is less than twice its use
+  # prevents scale-in.
+  memoryPercent: 0
+  # Within this time, the number of pods at most doubles or grows by four. The first scale-out does not wait.
+  scaleOutCooldownSeconds: 60
+  # How long the load must stay low before pods are removed.
+  scaleInDelaySeconds: 300
+  # The least number of pods of each colour while both are enabled. 0 chooses it only while one colour has weight 0: Helm
+  # takes the current number of the larger colour. Argo CD and helm template cannot read that, and take maxReplicas.
+  releaseReplicas: 0
+  # Enable this only after a custom metrics adapter serves the metric; sample-app/README.md has a rule for
+  # prometheus-adapter. A missing metric prevents every scale-in.
   requests:
+    enabled: false
     metric: http_server_requests_per_second
     # 1000 requests per minute.
     perPod: "16700m"

@@ -1,5 +1,7 @@
 {{- $root := . }}
 {{- $scaling := .Values.autoscaling }}
+{{- $minReplicas := include "shop.minReplicas" . }}
+{{- $cooldown := $scaling.scaleOutCooldownSeconds | default 60 | int }}
 {{- range $name, $colour := include "shop.colours" . | fromYaml }}
 ---
 apiVersion: autoscaling/v2
@@ -10,14 +12,16 @@ metadata:
     {{- include "shop.labels" $root | nindent 4 }}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: {{ $root.Release.Name }}-{{ $name }}}
-  minReplicas: {{ $scaling.minReplicas }}
+  minReplicas: {{ $minReplicas }}
   maxReplicas: {{ $scaling.maxReplicas }}
   metrics:
     - type: Resource
       resource: {name: cpu, target: {type: Utilization, averageUtilization: {{ $scaling.cpuPercent }}}}
+    {{- with $scaling.memoryPercent }}
     - type: Resource
-      resource: {name: memory, target: {type: Utilization, averageUtilization: {{ $scaling.memoryPercent }}}}
-    {{- if $root.Capabilities.APIVersions.Has "custom.metrics.k8s.io/v1beta1" }}
+      resource: {name: memory, target: {type: Utilization, averageUtilization: {{ . }}}}
+    {{- end }}
+    {{- if include "shop.scalesOnRequests" $root }}
     - type: Pods
       pods:
         metric: {name: {{ $scaling.requests.metric }}}
@@ -25,9 +29,12 @@ spec:
     {{- end }}
   behavior:
     scaleUp:
-      stabilizationWindowSeconds: 60
+      stabilizationWindowSeconds: 0
+      policies:
+        - {type: Percent, value: 100, periodSeconds: {{ $cooldown }}}
+        - {type: Pods, value: 4, periodSeconds: {{ $cooldown }}}
     scaleDown:
-      stabilizationWindowSeconds: 300
+      stabilizationWindowSeconds: {{ dig "scaleInDelaySeconds" 300 $scaling | int }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -63,5 +63,5 @@ spec:
         app.kubernetes.io/component: mailer
     spec:
       {{- $env := list (dict "name" "SMTP_HOST" "value" .Values.mail.host) (dict "name" "SMTP_PORT" "value" (toString .Values.mail.port)) }}
-      {{- include "shop.pod" (dict "root" . "tag" .Values.colours.blue.tag "env" $env) | nindent 6 }}
+      {{- include "shop.pod" (dict "root" . "tag" (include "shop.mainTag" .) "env" $env) | nindent 6 }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- $root := . }}
-# All colours, for those in the cluster.
+# For clients in the cluster: the colours that receive requests, regardless of their weights.
 apiVersion: v1
 kind: Service
 metadata:
@@ -10,6 +10,9 @@ spec:
   selector:
     {{- include "shop.selectorLabels" . | nindent 4 }}
     app.kubernetes.io/component: web
+    {{- with include "shop.soleColour" . }}
+    shop/colour: {{ . }}
+    {{- end }}
   ports:
     - {name: http, port: 8080, targetPort: http}
 {{- range $name, $colour := include "shop.colours" . | fromYaml }}

@@ -97,7 +97,7 @@ class ChartIT {
 
     @Test
     void itIsScaledSpreadAndReplacedWithoutAGap() throws Exception {
-        Map<String, JsonNode> objects = install();
+        Map<String, JsonNode> objects = install("autoscaling.memoryPercent=80", "autoscaling.requests.enabled=true");
 
         JsonNode scaling = objects.get("HorizontalPodAutoscaler/catalog-blue").path("spec");
         assertThat(at(scaling, "/minReplicas") + " to " + at(scaling, "/maxReplicas"))
@@ -105,7 +105,7 @@ class ChartIT {
         assertThat(at(scaling, "/metrics/0/resource/target/averageUtilization")).isEqualTo("70");
         assertThat(at(scaling, "/metrics/1/resource/target/averageUtilization")).isEqualTo("80");
         assertThat(at(scaling, "/metrics/2/pods/metric/name")).isEqualTo("http_server_requests_per_second");
-        assertThat(at(scaling, "/behavior/scaleUp/stabilizationWindowSeconds")).isEqualTo("60");
+        assertThat(at(scaling, "/behavior/scaleUp/policies/0/periodSeconds")).isEqualTo("60");
         assertThat(at(scaling, "/behavior/scaleDown/stabilizationWindowSeconds"))
                 .isEqualTo("300");
 
