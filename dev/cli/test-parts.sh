@@ -69,9 +69,9 @@ all_parts() {
     echo "versions-$(tr 'A-Z_' 'a-z-' <<<"$server") test VersionsIT -Dversions.servers=$server"
   done
   echo 'real-api test --real-api'
-  # An upgrade case first builds an earlier release.
+  # An upgrade case first builds an earlier release, and the shop's cases start many JVMs.
   for file in "$ROOT"/dev/kubernetes/cases/*; do
-    if [[ $file == */upgrade-from-* ]]; then echo "${file##*/} 10"; else echo "${file##*/} 3"; fi
+    if grep -q '^use_release \|shop_values' "$file"; then echo "${file##*/} 10"; else echo "${file##*/} 3"; fi
   done | LC_ALL=C sort | pack kubernetes 'test --kubernetes' ' '
   for file in "$ROOT"/dev/demo/stories/*; do
     echo "scenario-${file##*/} demo --script ${file##*/}"

@@ -58,7 +58,7 @@ start_client() {
   k apply -f - >/dev/null <<YAML
 apiVersion: v1
 kind: Pod
-metadata: {name: client}
+metadata: {name: ${CLIENT_POD:-client}}
 spec:
   nodeName: "${1:-}"
   automountServiceAccountToken: false
@@ -70,7 +70,7 @@ spec:
       command: [sleep, infinity]
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 YAML
-  k wait --for=condition=Ready pod/client --timeout 3m >/dev/null
+  k wait --for=condition=Ready "pod/${CLIENT_POD:-client}" --timeout 3m >/dev/null
 }
 
 binding() { k get secret "$1-binding" --output json | jq -r --arg key "$2" '.data[$key] // "" | @base64d'; }
