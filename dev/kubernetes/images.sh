@@ -32,6 +32,8 @@ CONTAINERFILE
 COPY redis_exporter /
 ENTRYPOINT ["/redis_exporter"]
 CONTAINERFILE
+  derive_image "$(sed -n 's/^ *image: \(registry.k8s.io\)/\1/p' "$ROOT/helm/sample-app/templates/retire.yaml")" "$TOOLS/kubectl" \
+    <<<'COPY kubectl /usr/local/bin/'
   # The test of a release pulls Redtier's images from a registry.
   [ -z "${PULL_REDTIER_IMAGES:-}" ] || return 0
   prepare_database_images

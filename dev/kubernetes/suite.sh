@@ -112,6 +112,17 @@ audit_log() { "${AUDIT_COMMAND[@]}"; }
 
 k() { kubectl --namespace "$NAMESPACE" "$@"; }
 
+# Succeeds, and says why, if a case that runs programs on the control plane's host cannot run.
+lacks_control_plane_host() {
+  [ "$PROVIDER" = kind ] && seen "skipped: this case runs programs from conda-forge beside the API server, which kind does not allow"
+}
+
+# beside_api_server LOG COMMAND...: starts a program in the network namespace of the control plane. stop_jobs ends it.
+beside_api_server() {
+  env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY "KUBECONFIG=$REAL/internal.kubeconfig" \
+    nsenter --net=/run/netns/redtier-control-plane "${@:2}" >"$SUITE/$1.log" 2>&1 9>&- &
+}
+
 create_restricted_namespace() {
   kubectl apply -f - >/dev/null <<<"{\"apiVersion\": \"v1\", \"kind\": \"Namespace\",
     \"metadata\": {\"name\": \"$1\", \"labels\": {\"pod-security.kubernetes.io/enforce\": \"restricted\"}}}"
