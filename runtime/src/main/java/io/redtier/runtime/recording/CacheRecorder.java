@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Records the events of the keys whose hash is below a threshold, and lowers the threshold when its memory is full (as in
+ * Records the events of the keys whose {@link KeyOrder position} is below a threshold, and lowers the threshold when its memory is full (as in
  * Waldspurger et al., "Efficient MRC Construction with SHARDS", FAST 2015). Any thread may call {@link #note} and
  * {@link #stored}; the other methods belong to the thread that drains the inbox.
  */
@@ -21,6 +21,7 @@ final class CacheRecorder {
     private static final int PARTS_PER_TTL = 128;
 
     private final KeyedHash hash;
+    private final KeyOrder order;
     private final LongSupplier micros;
     private final Inbox inbox;
     private final int capacity;
@@ -37,6 +38,7 @@ final class CacheRecorder {
     /** @param micros the time since the start of the recording */
     CacheRecorder(Duration ttl, int capacity, KeyedHash hash, LongSupplier micros, Inbox inbox) {
         this.hash = hash;
+        this.order = new KeyOrder(hash);
         this.micros = micros;
         this.inbox = inbox;
         this.capacity = capacity;
@@ -50,7 +52,12 @@ final class CacheRecorder {
         } else if (kind == Kind.UNCACHED) {
             uncached.increment();
         }
-        long key = hash.of(name);
+        if (order.lowerBound(name) <= threshold) {
+            noteIfSampled(order.position(name), kind);
+        }
+    }
+
+    private void noteIfSampled(long key, Kind kind) {
         if (key <= threshold) {
             long now = micros.getAsLong();
             if (kind == Kind.INVALIDATION || isFirstInPart(key + kind.ordinal(), now)) {
@@ -74,7 +81,7 @@ final class CacheRecorder {
         if (kind == Kind.LOAD) {
             loads.increment();
         }
-        long key = hash.of(name);
+        long key = order.position(name);
         if (key <= threshold) {
             CacheEvent.Value value = described.get();
             CacheEvent.Value keyed = new CacheEvent.Value(

@@ -44,10 +44,19 @@ class RecordersTest {
 
         CacheSample sample = recorder.sample("c");
         long sampledKeys = IntStream.range(0, 10_000)
-                .filter(key -> HASH.of("k" + key) <= sample.threshold())
+                .filter(key -> new KeyOrder(HASH).position("k" + key) <= sample.threshold())
                 .count();
         assertThat(sample.events()).hasSizeBetween(700, 1_000).hasSize(3 * (int) sampledKeys);
         assertThat(sample.totals().get(0).reads()).isEqualTo(30_000);
+    }
+
+    @Test
+    void similarKeysAreSampledEvenlyAndKeysWithOneHashCodeStayApart() {
+        KeyOrder order = new KeyOrder(HASH);
+
+        assertThat(IntStream.range(0, 100_000).filter(key -> order.position("item-" + key) <= Long.MAX_VALUE / 100))
+                .hasSizeBetween(900, 1_100);
+        assertThat(order.position("Aa")).isNotEqualTo(order.position("BB"));
     }
 
     @Test

@@ -51,7 +51,7 @@ record RecordedCalls(RedisProcess redis, Effort effort, Report report) {
             String[] keys =
                     IntStream.range(0, CacheHits.ENTRIES).mapToObj(i -> "p" + i).toArray(String[]::new);
             compare("recording-decision", threads, decision(plain, keys), decision(recording, keys), 0.9);
-            compare("recording-near-hit", threads, nearHits(plain, keys), nearHits(recording, keys), null);
+            compare("recording-near-hit", threads, nearHits(plain, keys), nearHits(recording, keys), 0.9);
         }
     }
 
@@ -95,7 +95,7 @@ record RecordedCalls(RedisProcess redis, Effort effort, Report report) {
     }
 
     /** Takes five times the usual number of turns, each half as long, because the difference is small. */
-    private void compare(String name, int threads, Operation plain, Operation recording, Double goal) {
+    private void compare(String name, int threads, Operation plain, Operation recording, double goal) {
         Contest contest = new Contest(name + ", 10 000 keys", threads)
                 .with(PLAIN, plain, slice -> turn(plain, threads, slice))
                 .with(RECORDING, recording, slice -> turn(recording, threads, slice))
