@@ -65,14 +65,16 @@ refused() {
 }
 
 # until_true SECONDS COMMAND...: repeats the command until it succeeds; sets TOOK_MS
+# The pauses grow with the time that has passed, up to MAX_PAUSE_TENTHS of a second.
 until_true() {
-  local limit=$1 begin
+  local limit=$1 begin tenths most=${MAX_PAUSE_TENTHS:-1}
   shift
   begin=$(now_ms)
   until "$@" >/dev/null 2>&1; do
     TOOK_MS=$(($(now_ms) - begin))
     [ "$TOOK_MS" -lt $((limit * 1000)) ] || return 1
-    sleep 0.1
+    tenths=$((1 + TOOK_MS / 1000 < most ? 1 + TOOK_MS / 1000 : most))
+    sleep "$((tenths / 10)).$((tenths % 10))"
   done
   TOOK_MS=$(($(now_ms) - begin))
 }

@@ -10,6 +10,8 @@ KIND_CLUSTER=redtier-tests
 test_on_kubernetes() {
   local name names failed=() begin=$SECONDS
   PROVIDER=real
+  # kubectl in a tight loop would take one of two cores from the cluster.
+  export MAX_PAUSE_TENTHS=20
   select_network ipv4
   case "${1:-}" in
     --kind) PROVIDER=kind && shift ;;
