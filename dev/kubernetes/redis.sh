@@ -68,6 +68,8 @@ spec:
     - name: client
       image: ${2:-docker.io/library/redis:8.0}
       command: [sleep, infinity]
+      # Without a request, the pod gets almost no CPU time on a busy machine.
+      resources: {requests: {cpu: 100m}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 YAML
   k wait --for=condition=Ready "pod/${CLIENT_POD:-client}" --timeout 3m >/dev/null

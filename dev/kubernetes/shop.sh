@@ -85,13 +85,18 @@ expect_no_errors() {
   expect "requests that failed" "$(grep -v ' 200$\|^stopped$' "$SUITE/$NAMESPACE-$1" | head -n 5)" ""
 }
 
-# overload_shop COLOUR: sends requests until the autoscaler has asked for more than one pod.
+# overload_shop COLOUR: sends requests until a further pod is ready. Sets DECIDED_MS to the time until the autoscaler asked for it.
 overload_shop() {
   local name=load-$RANDOM
   start_visitors "$name" 0 http://catalog:8080
   until_true 240 wants_more_pods "$1" || untrue "the autoscaler adds no pod: $(field "hpa/catalog-$1" .status)"
   seen "the autoscaler asks for $(field "deployment/catalog-$1" .spec.replicas) pods ($TOOK_MS ms)"
+  # shellcheck disable=SC2034
+  DECIDED_MS=$TOOK_MS
+  until_true 240 has_more_pods "$1" || untrue "no further pod is ready: $(field "hpa/catalog-$1" .status)"
+  seen "ready pods of $1: $(ready_pods "$1") ($TOOK_MS ms)"
   stop_visitors "$name"
 }
 
+has_more_pods() { [ "$(ready_pods "$1")" -gt 1 ]; }
 wants_more_pods() { [ "$(field "deployment/catalog-$1" .spec.replicas)" -gt 1 ]; }

@@ -25,6 +25,7 @@ spec:
           image: docker.io/library/python:3-slim
           command: [python3, /files/server.py]
           env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
+          resources: {requests: {cpu: 100m}}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           volumeMounts: [{name: files, mountPath: /files}]
       volumes: [{name: files, secret: {secretName: files}}]

@@ -33,7 +33,7 @@ def pod_metrics(pods: list[Object], summaries: list[Object]) -> list[Object]:
         containers = samples.get(pod["metadata"]["uid"])
         if containers and all("usageNanoCores" in each.get("cpu", {}) and "workingSetBytes" in each.get("memory", {}) for each in containers):
             items.append({
-                "metadata": {key: pod["metadata"][key] for key in ("name", "namespace", "labels")},
+                "metadata": {key: pod["metadata"].get(key) for key in ("name", "namespace", "labels")},
                 "timestamp": min(each["cpu"]["time"] for each in containers),
                 "window": WINDOW,
                 "containers": [
@@ -76,5 +76,5 @@ if __name__ == "__main__":
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain("/files/tls.crt", "/files/tls.key")
     server = Server((os.environ["POD_IP"], 8443), Handler)
-    server.socket = tls.wrap_socket(server.socket, server_side=True)
+    server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     server.serve_forever()
