@@ -24,7 +24,7 @@ final class Recommendations {
 
     /**
      * Recommends the shortest TTL that halves the loads and gains more than one point of the hit rate, unless an invalidation may be
-     * missing. Otherwise recommends the shortest TTL that costs at most one point and a tenth more loads.
+     * missing. Otherwise recommends the shortest TTL that saves a tenth of the memory, and costs at most one point and a tenth more loads.
      */
     static List<RecommendedChange> of(CacheAdvice advice, CacheEntry cache) {
         TtlPrediction current = TtlAdvisor.confirmed(advice);
@@ -43,10 +43,16 @@ final class Recommendations {
                 .findFirst()
                 .or(() -> known.subList(0, index).stream()
                         .filter(shorter -> shorter.getHitRatePercent() >= current.getHitRatePercent() - 1
-                                && shorter.getLoadsPerMinute() <= (1 + TOLERANCE) * current.getLoadsPerMinute())
+                                && shorter.getLoadsPerMinute() <= (1 + TOLERANCE) * current.getLoadsPerMinute()
+                                && savesMemory(shorter, current))
                         .findFirst());
         return better.map(chosen -> changes(advice.getName(), cache, current, chosen))
                 .orElse(List.of());
+    }
+
+    private static boolean savesMemory(TtlPrediction shorter, TtlPrediction current) {
+        return current.getMemoryBytes() != null
+                && shorter.getMemoryBytes() <= (1 - TOLERANCE) * current.getMemoryBytes();
     }
 
     private static List<RecommendedChange> changes(

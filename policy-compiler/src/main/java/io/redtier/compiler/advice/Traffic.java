@@ -32,7 +32,12 @@ public record Traffic(
 
     /** Returns whether all events of the sample are present. */
     boolean isComplete() {
-        return tooOld.isEmpty() && missing.isEmpty() && !hasDropped();
+        return tooOld.isEmpty() && missing.isEmpty() && !hasDropped() && !mayLackInstances();
+    }
+
+    /** Returns whether instances may be missing that Redis no longer knows of. */
+    public boolean mayLackInstances() {
+        return uploads.isEmpty() || evictions == Evictions.SOME;
     }
 
     boolean hasDropped() {

@@ -63,7 +63,8 @@ final class TtlAdvisor {
     private CacheAdvice advise() {
         long end = traffic.micros();
         CacheAdvice advice = new CacheAdvice();
-        advice.setTtl(Durations.format(cache.ttl()));
+        // The document of a suspended policy does not have the TTL of the spec.
+        advice.setTtl(cache.suspended() ? null : Durations.format(cache.ttl()));
         advice.setReads(Math.round(sample.total(Totals::reads, 0, Long.MAX_VALUE)));
         advice.setSamplePercent(Tables.percent(sample.share()));
         long from = Math.min(micros(cache.ttl()), end / MIN_TTLS_PER_RECORDING);

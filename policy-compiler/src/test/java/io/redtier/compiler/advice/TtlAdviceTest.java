@@ -110,6 +110,44 @@ class TtlAdviceTest {
     }
 
     @Test
+    void doesNotRecommendAShorterTtlThatSavesNothing() {
+        CacheAdvice advice = TtlAdvisor.advise("c", CACHE, CORRECT);
+        TtlPrediction current = TtlAdvisor.confirmed(advice);
+        // As when the values bring a TTL that is shorter than all of these.
+        advice.getPredictions().forEach(prediction -> {
+            prediction.setHitRatePercent(current.getHitRatePercent());
+            prediction.setLoadsPerMinute(current.getLoadsPerMinute());
+            prediction.setMemoryBytes(current.getMemoryBytes());
+        });
+
+        assertThat(Recommendations.of(advice, CACHE)).isEmpty();
+    }
+
+    @Test
+    void saysWhenRedisMayHaveLostInstances() {
+        Traffic none = new Traffic(
+                CORRECT.start(),
+                CORRECT.duration(),
+                List.of(),
+                new TreeSet<>(),
+                new TreeSet<>(),
+                Traffic.Evictions.NONE);
+
+        assertThat(report(CACHE, none).getNotes()).first().asString().contains("No instance delivered events");
+        assertThat(report(CACHE, with(Set.of(), Traffic.Evictions.SOME)).getNotes())
+                .first()
+                .asString()
+                .contains("may be missing");
+    }
+
+    @Test
+    void aSuspendedCacheHasNoTtl() {
+        assertThat(TtlAdvisor.advise("c", CACHE.toBuilder().suspended(true).build(), CORRECT)
+                        .getTtl())
+                .isNull();
+    }
+
+    @Test
     void saysWhatItDoesNotKnow() {
         assertThat(report(CACHE, CORRECT).getCaches().get(0).getPredictions().get(6))
                 .extracting("ttl", "hitRatePercent", "unknown")

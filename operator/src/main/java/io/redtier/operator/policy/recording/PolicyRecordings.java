@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.recording;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.compiler.advice.RecordAnnotation;
 import io.redtier.compiler.advice.Report;
@@ -71,7 +73,10 @@ public class PolicyRecordings {
         RecordedPolicy recorded = RecordedPolicy.of(policy, targets);
         RecordingStatus next;
         if (last != null && annotation.equals(last.getRequest())) {
-            next = last.getCompletionTime() == null ? proceed(recorded, last) : unlessExpired(last);
+            boolean changed = !Objects.equals(before.getObservedGeneration(), policy.metadata().generation());
+            next = last.getCompletionTime() == null
+                    ? proceed(recorded, changed ? withChangedSpec(last) : last)
+                    : unlessExpired(last);
         } else {
             if (last != null && last.getCompletionTime() == null) {
                 cancel(recorded, request(recorded, last));
@@ -141,7 +146,7 @@ public class PolicyRecordings {
                                 recorded.reports(),
                                 evicted(recorded, endpoint))));
         boolean awaited =
-                traffic.values().stream().anyMatch(one -> !one.missing().isEmpty());
+                traffic.values().stream().anyMatch(one -> !one.missing().isEmpty() || one.mayLackInstances());
         if (problem.isPresent() || (awaited && overdue.compareTo(UPLOAD_TIMEOUT) < 0)) {
             return last;
         }
@@ -152,7 +157,25 @@ public class PolicyRecordings {
         report.setStartTime(last.getStartTime());
         report.setEndTime(last.getEndTime());
         report.setCompletionTime(now());
+        if (last.getNotes() != null) {
+            report.setChanges(null);
+            report.setNotes(Stream.of(last.getNotes(), report.getNotes())
+                    .filter(Objects::nonNull)
+                    .flatMap(List::stream)
+                    .toList());
+        }
         return report;
+    }
+
+    /** Instances keep the rates and TTLs with which they started to record. */
+    private static RecordingStatus withChangedSpec(RecordingStatus running) {
+        RecordingStatus status = new RecordingStatus();
+        status.setRequest(running.getRequest());
+        status.setStartTime(running.getStartTime());
+        status.setEndTime(running.getEndTime());
+        status.setNotes(List.of("The policy changed during the recording. The numbers of a changed entry are incomplete"
+                + " or wrong, so the report recommends no change; record again."));
+        return status;
     }
 
     private RecordingStatus unlessExpired(RecordingStatus last) {

@@ -74,6 +74,11 @@ class PolicyRecordingsMockTest {
 
             ask("1h/3");
             assertThat(redis.hget(reports, RecordingRequest.FIELD)).contains(foreign);
+            world.edit(policy(), object -> object.getSpec().setSuspend(true));
+            world.eventually("the change is noted", () -> assertThat(status().getNotes())
+                    .singleElement()
+                    .asString()
+                    .contains("changed during the recording"));
             world.edit(policy(), object -> object.getMetadata().setAnnotations(Map.of()));
             world.eventually("the recording is gone", () -> {
                 assertThat(status()).isNull();
