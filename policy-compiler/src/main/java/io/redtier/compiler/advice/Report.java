@@ -80,9 +80,11 @@ public final class Report {
                             + missing + ".");
         }
         if (notes.isEmpty() && traffic.stream().anyMatch(one -> one.uploads().isEmpty())) {
-            notes.add("No instance delivered events; check that the workload runs and reaches Redis, and record again.");
+            notes.add(
+                    "No instance delivered events; check that the workload runs and reaches Redis, and record again.");
         } else if (traffic.stream().anyMatch(one -> one.evictions() == Traffic.Evictions.SOME)) {
-            notes.add("Redis evicted keys or restarted during the recording, so the events of instances may be missing.");
+            notes.add(
+                    "Redis evicted keys or restarted during the recording, so the events of instances may be missing.");
         }
         if (traffic.stream().anyMatch(Traffic::hasDropped)) {
             notes.add("Some instances were too busy, and dropped events instead of delaying requests.");

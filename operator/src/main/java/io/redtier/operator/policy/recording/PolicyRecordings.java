@@ -1,7 +1,5 @@
 package io.redtier.operator.policy.recording;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.compiler.advice.RecordAnnotation;
 import io.redtier.compiler.advice.Report;
@@ -24,11 +22,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -73,7 +73,8 @@ public class PolicyRecordings {
         RecordedPolicy recorded = RecordedPolicy.of(policy, targets);
         RecordingStatus next;
         if (last != null && annotation.equals(last.getRequest())) {
-            boolean changed = !Objects.equals(before.getObservedGeneration(), policy.metadata().generation());
+            boolean changed = !Objects.equals(
+                    before.getObservedGeneration(), policy.metadata().generation());
             next = last.getCompletionTime() == null
                     ? proceed(recorded, changed ? withChangedSpec(last) : last)
                     : unlessExpired(last);
